@@ -1,9 +1,8 @@
 package folder
 
-// The bytes of a file, and what a crash may leave of a change to them.
+// How a file is read, and what a crash may leave of a change to it.
 
 import (
-	"bytes"
 	"errors"
 	"io"
 	"runtime"
@@ -13,34 +12,39 @@ import (
 // A disk writes a sector whole, or not at all.
 const sectorBytes = 512
 
-// content leaves out the zeros at its end, because libraries preallocate.
-type content struct {
-	data []byte
-	size int64
-}
-
 var chunk, zeros [64 << 10]byte
 
+// read must follow a scan. It keeps the blocks of the last read that have not changed.
 func (file *inode) read() (c content, err error) {
-	for !file.info.IsDir() && err == nil {
+	if file.isUnchanged || file.info.IsDir() {
+		return file.lastRead, nil
+	}
+	for err == nil {
 		var count int
 		count, err = file.handle.ReadAt(chunk[:], c.size)
-		isEmpty := bytes.Equal(chunk[:count], zeros[:count])
-		if !isEmpty {
-			if c.size > dataBytesMax {
-				return c, errTooLarge
+		isEmpty := false
+		for at := 0; at < count; at += blockBytes {
+			data, index := withoutEndZeros(chunk[at:min(at+blockBytes, count)]), int((c.size+int64(at))/blockBytes)
+			switch old := file.lastRead.at(index); {
+			case len(data) == 0:
+			case c.size > file.limit.bytes:
+				return c, file.limit.err
+			case old.text() == string(data):
+				c.set(index, old)
+			default:
+				c.set(index, blockOf(data))
 			}
-			c.data = append(c.data, make([]byte, int(c.size)-len(c.data))...)
-			c.data = append(c.data, bytes.TrimRight(chunk[:count], "\x00")...)
+			isEmpty = len(data) == 0
 		}
 		if c.size += int64(count); isEmpty && err == nil {
 			c.size = file.endOfHole(c.size)
 		}
 	}
-	if err == io.EOF {
-		err = nil
+	if err != io.EOF {
+		return c, err
 	}
-	return c, err
+	file.lastRead, file.isUnchanged = c, true
+	return c, nil
 }
 
 // endOfHole returns the start of the next chunk that may have data, or the file's size. Stores such
@@ -62,12 +66,6 @@ func (file *inode) endOfHole(offset int64) int64 {
 	return offset
 }
 
-func (c content) equals(other content) bool {
-	return c.size == other.size && bytes.Equal(c.data, other.data)
-}
-
-func (c content) has(text string) bool { return bytes.Contains(c.data, []byte(text)) }
-
 // tear returns the old content, the new one, or some sectors of each. A file that has grown can also
 // end at its old size, or with any sector after that.
 func tear(before, now content, r *random) content {
@@ -84,19 +82,33 @@ func tear(before, now content, r *random) content {
 	if size > before.size && r.below(2) == 0 {
 		size = max(before.size, (before.size+r.below(size-before.size+1))/sectorBytes*sectorBytes)
 	}
-	data := make([]byte, min(size, int64(max(len(before.data), len(now.data)))))
-	for at := 0; at < len(data); at += sectorBytes {
-		from := [][]byte{before.data, now.data}[r.below(2)]
-		copy(data[at:min(at+sectorBytes, len(data))], from[min(at, len(from)):])
+	torn, length := content{size: size}, int(min(size, max(before.length(), now.length())))
+	for i := 0; i*blockBytes < length; i++ {
+		torn.set(i, tearBlock(before.at(i), now.at(i), min(blockBytes, length-i*blockBytes), r))
 	}
-	return content{bytes.TrimRight(data, "\x00"), size}
+	return torn.prefix(size)
+}
+
+func tearBlock(before, now *block, length int, r *random) *block {
+	if before.equals(now) {
+		*r += randomStep * random((length+sectorBytes-1)/sectorBytes) // as if it had drawn for each sector
+		return now
+	}
+	var data [blockBytes]byte
+	for at := 0; at < length; at += sectorBytes {
+		from := []*block{before, now}[r.below(2)].text()
+		copy(data[at:at+sectorBytes], from[min(at, len(from)):])
+	}
+	return blockOf(data[:])
 }
 
 // random is SplitMix64. A generator of math/rand could draw from the library's numbers.
 type random uint64
 
+const randomStep = 0x9e3779b97f4a7c15
+
 func (r *random) below(bound int64) int64 {
-	*r += 0x9e3779b97f4a7c15
+	*r += randomStep
 	z := uint64(*r)
 	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
 	z = (z ^ z>>27) * 0x94d049bb133111eb

@@ -99,11 +99,11 @@ func TestATornAppendKeepsOrLosesWholeSectors(t *testing.T) {
 	now := append(bytes.Clone(old), bytes.Repeat([]byte("b"), 100)...)
 	var shapes []string
 	for seed := range random(500) {
-		torn := tear(content{old, 500}, content{now, 600}, &seed)
-		if !bytes.HasPrefix(torn.data, old) {
-			t.Fatalf("synced data is lost: %q", torn.data)
+		torn := tear(contentOf(old, 500), contentOf(now, 600), &seed)
+		if !bytes.HasPrefix(torn.bytes(), old) {
+			t.Fatalf("synced data is lost: %q", torn.bytes())
 		}
-		shapes = append(shapes, fmt.Sprint(torn.size, ":", bytes.Count(torn.data, []byte("b"))))
+		shapes = append(shapes, fmt.Sprint(torn.size, ":", bytes.Count(torn.bytes(), []byte("b"))))
 	}
 	slices.Sort(shapes)
 	if got := strings.Join(slices.Compact(shapes), " "); got != "500:0 512:0 512:12 600:0 600:100 600:12 600:88" {

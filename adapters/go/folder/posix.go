@@ -4,24 +4,47 @@ package folder
 // the times of the node's clock.
 
 import (
-	"bytes"
 	"cmp"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 )
 
-// OpenPOSIX is Open with those rules. now is the time of the node's clock.
-func OpenPOSIX(image string, seed uint64, now time.Time) (*Folder, error) {
-	return create(&Folder{tree: tree{isPOSIX: true}, changedAt: now}, image, seed)
+// Options are what a server's adapter declares about its files.
+type Options struct {
+	// SyncKeepsName makes the sync of a file include its name, which POSIX does not promise.
+	SyncKeepsName bool
+	// RecoveryFiles are patterns for the only files that a twin reads, or nil. A digest covers no others.
+	RecoveryFiles []string
+	// OnlyRecovers leaves all other files out of the new folder.
+	OnlyRecovers bool
+	// Recalled takes the place of the image, unless it is nil.
+	Recalled Files
 }
 
-// Change comes before each change. file is the open file that it is made to, or nil.
-func (f *Folder) Change(now time.Time, file os.FileInfo) (err error) {
+// OpenPOSIX is Open with those rules. now is the time of the node's clock.
+func OpenPOSIX(image string, seed uint64, now time.Time, options Options) (*Folder, error) {
+	t := tree{isPOSIX: true, syncKeepsName: options.SyncKeepsName, limit: &serverLimit}
+	return create(&Folder{tree: t, options: options, changedAt: now}, image, seed)
+}
+
+// Change comes before each change of what is at a path. file is the open file that it is made to, or nil.
+func (f *Folder) Change(now time.Time, path string, file os.FileInfo) (err error) {
 	if f.hasRealTimes && !now.Equal(f.changedAt) {
 		err = f.refresh()
 	}
 	f.changedAt, f.hasRealTimes = now, true
+	// The next scan would miss a change after which the server sets the file's time back.
+	changed := f.root
+	for name := range strings.SplitSeq(strings.TrimPrefix(path, f.Path+"/"), "/") {
+		if changed != nil {
+			changed = changed.live[name]
+		}
+	}
+	if changed != nil {
+		changed.isUnchanged = false
+	}
 	for _, known := range f.known {
 		if file != nil && os.SameFile(known.info, file) {
 			known.truncated = max(known.truncated, known.synced.size-file.Size())
@@ -62,6 +85,21 @@ func (f *Folder) refresh() error {
 	return err
 }
 
+// Unnamed returns the path of a file that has been synced, and that a power cut would lose all the same
+// because its folder has not. It is empty if there is none.
+func (f *Folder) Unnamed() string { return f.unnamed }
+
+func (f *Folder) findUnnamed() (found string) {
+	durable := map[*inode]bool{}
+	collect(f.root, durableNames, durable)
+	walk(f.root, "", liveNames, func(path string, file *inode) {
+		if file.isSynced && !durable[file] {
+			found = cmp.Or(found, path)
+		}
+	})
+	return found
+}
+
 // WriteBack makes some unsynced changes durable, as a system does by itself at any time and in any
 // order. It returns the image, which is empty if nothing has changed.
 func (f *Folder) WriteBack() (image string, err error) {
@@ -97,8 +135,4 @@ func tearAnywhere(file *inode, now content, r *random) content {
 		return torn.prefix(before.size + r.below(torn.size-before.size))
 	}
 	return torn
-}
-
-func (c content) prefix(size int64) content {
-	return content{bytes.TrimRight(c.data[:min(size, int64(len(c.data)))], "\x00"), size}
 }

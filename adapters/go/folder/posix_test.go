@@ -17,7 +17,7 @@ func TestAWriteBackKeepsEachRenameWholeAndAllSyncedData(t *testing.T) {
 	} {
 		var seen []string
 		for seed := range uint64(40) {
-			f, err := OpenPOSIX("", seed, time.Unix(1, 0))
+			f, err := OpenPOSIX("", seed, time.Unix(1, 0), Options{})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -37,7 +37,7 @@ func TestAWriteBackKeepsEachRenameWholeAndAllSyncedData(t *testing.T) {
 }
 
 func TestSyncsAreWritesEvenIfTheFolderIsNeverSynced(t *testing.T) {
-	f, err := OpenPOSIX("", 1, time.Unix(1, 0))
+	f, err := OpenPOSIX("", 1, time.Unix(1, 0), Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

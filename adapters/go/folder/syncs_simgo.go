@@ -38,6 +38,9 @@ func Watch(synced func(os.FileInfo)) bool {
 			report(fmt.Sprint("/proc/self/fd/", descriptor))
 		}
 	}
+	if syscall.SimCalled == nil {
+		timesShowWrites = true
+	}
 	syscall.SimCalled = func(trap, first, third, sixth uintptr) {
 		switch trap {
 		case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
@@ -50,6 +53,8 @@ func Watch(synced func(os.FileInfo)) bool {
 			reportIf(syncsEachWrite(third), third)
 		case syscall.SYS_SYNC, sysSyncfs:
 			synced(nil)
+		case syscall.SYS_MMAP, syscall.SYS_MPROTECT:
+			timesShowWrites = timesShowWrites && third&syscall.PROT_WRITE == 0
 		case syscall.SYS_MSYNC:
 			for _, m := range mappings() {
 				if third&syscall.MS_SYNC != 0 && m.start <= first && first < m.end {

@@ -21,6 +21,8 @@ type Host struct {
 	// Intercept is for a transport such as the package sockets. It sees each call after `start` first,
 	// and returns true if it has handled the call. It must not block.
 	Intercept func(call *protocol.Call) bool
+	// Raised is for such a transport too. It goes into the answer that ends a call, even if the node panics.
+	Raised []protocol.Raised
 
 	wantsStacks bool
 	disk        chan struct{} // full during a write

@@ -135,6 +135,9 @@ func TestALoopThatNeverBlocksEndsTheProgramWithItsPlace(t *testing.T) {
 		expect(t, fmt.Sprint(err), "exit status 1")
 		expectIn(t, output, "limits_test.go")
 		expectIn(t, output, "Make each loop sleep")
+		if name == "waits" || name == "spins" {
+			expect(t, strings.Contains(output, "a channel from outside its node"), name == "waits")
+		}
 		if name == "allocates" || name == "spins" {
 			expect(t, strings.Contains(output, "allocated more than 256 MB"), name == "allocates")
 		}

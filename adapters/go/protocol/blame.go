@@ -11,6 +11,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+	"sync/atomic"
 )
 
 // ErrStorage is for your storage to return after the call failStorage.
@@ -141,11 +142,10 @@ func isOfAdapter(frame runtime.Frame) bool {
 func userFrames() (found []runtime.Frame) {
 	counters := make([]uintptr, 256)
 	frames := runtime.CallersFrames(counters[:runtime.Callers(1, counters)])
-	modules := modulePaths()
 	for {
 		frame, hasMore := frames.Next()
 		isOwn := isOfKit(frame)
-		if !isOwn && !isStandard(frame.Function, modules) {
+		if !isOwn && !IsStandard(frame.Function) {
 			found = append(found, frame)
 		}
 		if !hasMore || isOwn && strings.HasSuffix(frame.Function, ".(*running).run") {
@@ -154,23 +154,30 @@ func userFrames() (found []runtime.Frame) {
 	}
 }
 
-// isStandard goes by the path of the function's package: that of a module may lack a dot as well.
-func isStandard(function string, modules []string) bool {
+// IsStandard goes by the path of the function's package: that of a module may lack a dot as well.
+func IsStandard(function string) bool {
 	first, _, hasSlash := strings.Cut(function, "/")
 	if hasSlash && strings.Contains(first, ".") {
 		return false
 	}
-	return !slices.ContainsFunc(modules, func(module string) bool {
+	return !slices.ContainsFunc(modulePaths(), func(module string) bool {
 		return strings.HasPrefix(function, module+".") || strings.HasPrefix(function, module+"/")
 	})
 }
 
+// knownModules has no computed value, because OwnCaller can run before this package is initialized.
+var knownModules atomic.Pointer[[]string]
+
 func modulePaths() []string {
+	if known := knownModules.Load(); known != nil {
+		return *known
+	}
 	paths := []string{"main", path.Dir(reflect.TypeFor[Output]().PkgPath())}
 	if build, ok := debug.ReadBuildInfo(); ok {
 		for _, module := range append(build.Deps, &build.Main) {
 			paths = append(paths, module.Path)
 		}
 	}
+	knownModules.Store(&paths)
 	return paths
 }

@@ -14,12 +14,12 @@ func ActiveDisk() Disk { return Disk{active} }
 // IsBusy reports whether the kit itself is using the files.
 func (d Disk) IsBusy() bool { return d.files.isBusy }
 
-// Change comes before each change. file is the open file that it is made to, or nil.
-func (d Disk) Change(file os.FileInfo) {
+// Change comes before each change of what is at a path. file is the open file that it is made to, or nil.
+func (d Disk) Change(path string, file os.FileInfo) {
 	f := d.files
 	defer f.use()()
 	f.hasChanged = true
-	f.fail(f.folder.Change(time.Now(), file))
+	f.fail(f.folder.Change(time.Now(), path, file))
 }
 
 // NoteInjectedError says that a test has made a call fail for lack of space or of descriptors.
@@ -43,11 +43,13 @@ func (d Disk) Store() bool {
 	return image != ""
 }
 
-// ReportKillState reports the files as they are now, unless the last write has them already.
-func (d Disk) ReportKillState(after string) {
+// ReportKillState reports the files as they are now. It returns false if the last write has them already.
+func (d Disk) ReportKillState(after string, isWhole bool) bool {
 	f := d.files
 	defer f.use()()
-	if image, digest := f.folder.Live(); image != "" {
-		f.out.KillStates = append(f.out.KillStates, KillState{image, digest, after})
+	image, digest := f.folder.Live(isWhole)
+	if image != "" {
+		f.out.KillStates = append(f.out.KillStates, KillState{image, digest, after, isWhole})
 	}
+	return image != ""
 }

@@ -51,9 +51,12 @@ type About struct {
 	Added []Addition `json:"added,omitempty"`
 	// With IdenticalSnapshots, all snapshots at one index have the same Data.
 	IdenticalSnapshots bool `json:"identicalSnapshots,omitempty"`
-	// Server and Threads are set by the kit for sockets.
-	Threads bool    `json:"threads,omitempty"`
-	Server  *Server `json:"server,omitempty"`
+	// The rest is set by the kit for sockets. With PatchesFiles, a State may be a patch.
+	PatchesFiles  bool     `json:"patchesFiles,omitempty"`
+	SyncKeepsName bool     `json:"syncKeepsName,omitempty"`
+	RecoveryFiles []string `json:"-"`
+	Threads       bool     `json:"threads,omitempty"`
+	Server        *Server  `json:"server,omitempty"`
 }
 
 // Addition is a setting or a capability that random runs draw only from this Edition on, such as "0.9".
@@ -207,6 +210,8 @@ type Call struct {
 	Choices    *Choices       `json:"choices"`
 	Refused    bool           `json:"refused"`
 	Twin       bool           `json:"twin"`
+	Digest     string         `json:"digest"`
+	IsWhole    bool           `json:"isWhole"`
 	Failing    []Failing      `json:"failing"`
 	Name       string         `json:"name"`
 	Value      int            `json:"value"`
@@ -307,7 +312,8 @@ type Write struct {
 	// PartialState is the State that a crash during the write leaves.
 	PartialState string `json:"partialState,omitempty"`
 	// Digest needs About.Server. It is the same for the same files, whatever their times are.
-	Digest string `json:"digest,omitempty"`
+	Digest        string `json:"digest,omitempty"`
+	PartialDigest string `json:"partialDigest,omitempty"`
 
 	isOfFolder bool
 }
@@ -430,6 +436,8 @@ type Output struct {
 	Raft       *Raft       `json:"raft,omitempty"`
 	Answers    []Answer    `json:"answers,omitempty"`
 	KillStates []KillState `json:"killStates,omitempty"`
+	Unnamed    *string     `json:"unnamed,omitempty"`
+	Slow       string      `json:"slow,omitempty"`
 
 	earlier []Output // what came before each StoreSync, with its write
 }

@@ -112,7 +112,8 @@ func (o *Output) isEmpty() bool {
 		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads)+len(o.Confirmed) == 0 &&
 		len(o.Failed)+len(o.Progress)+len(o.Log)+len(o.Applied)+len(o.Stacks)+len(o.Paused) == 0 &&
 		len(o.Memory)+len(o.Raised)+len(o.Own)+len(o.Returned)+len(o.Violations) == 0 &&
-		o.StoredMembers == nil && o.ShutDown == nil && o.Raft == nil && len(o.Answers)+len(o.KillStates) == 0
+		o.StoredMembers == nil && o.ShutDown == nil && o.Raft == nil && len(o.Answers)+len(o.KillStates) == 0 &&
+		o.Unnamed == nil && o.Slow == ""
 }
 
 func clone[T any](pointer *T) *T {

@@ -55,6 +55,8 @@ type KillState struct {
 	State  string `json:"state"`
 	Digest string `json:"digest"`
 	After  string `json:"after"`
+	// IsWhole asks for a twin that starts the server, although the adapter can read its files without that.
+	IsWhole bool `json:"isWhole,omitempty"`
 }
 
 // RPC describes a message that is a whole request or response. Fields is a JSON object.
@@ -90,6 +92,8 @@ type RaftState struct {
 	SnapshotIndex any    `json:"snapshotIndex,omitempty"`
 	SnapshotTerm  any    `json:"snapshotTerm,omitempty"`
 	LogStart      any    `json:"logStart,omitempty"`
+	// IsStoreUnknown says that the last Store no longer counts.
+	IsStoreUnknown bool `json:"isStoreUnknown,omitempty"`
 }
 
 // RaftEntry is one item of a server's log.
@@ -116,7 +120,9 @@ func (r Raft) since(last *Raft) *Raft {
 	for r.Kept < min(len(r.Log), len(last.Log)) && r.Log[r.Kept].equals(&last.Log[r.Kept]) {
 		r.Kept++
 	}
-	if r.Store != nil && last.Store != nil && (r.Store == last.Store || maps.Equal(*r.Store, *last.Store)) {
+	if r.IsStoreUnknown {
+		r.Store = nil
+	} else if r.Store != nil && last.Store != nil && !last.IsStoreUnknown && (r.Store == last.Store || maps.Equal(*r.Store, *last.Store)) {
 		r.Store = nil
 	}
 	hasSameMembers := slices.Equal(r.Members, last.Members) && slices.Equal(r.Outgoing, last.Outgoing) &&

@@ -18,7 +18,8 @@ func (l line) ticked(ticks int, outputs []*Output) line {
 func (l line) output(o *Output) line {
 	if o.StatusAfterWrite != nil || o.WantsSnapshot || o.TransferAborted || o.Stopped != "" || len(o.Failed)+len(o.Log) > 0 ||
 		o.Restored != nil || o.AdapterError != "" || len(o.Stacks)+len(o.Paused)+len(o.Memory) > 0 || o.Diagnosis != nil ||
-		o.StoredMembers != nil || o.ShutDown != nil || len(o.Raised)+len(o.Own)+len(o.Returned)+len(o.Violations) > 0 {
+		o.StoredMembers != nil || o.ShutDown != nil || o.Unnamed != nil || o.Slow != "" ||
+		len(o.Raised)+len(o.Own)+len(o.Returned)+len(o.Violations) > 0 {
 		return l.value("", o)
 	}
 	l = append(l, '{').optional(`"node":`, uint64(o.Node))
@@ -60,7 +61,7 @@ func (l line) write(w *Write) line {
 		l = l.number(`"vote":`, *w.Vote)
 	}
 	return l.optional(`"truncate":`, w.Truncate).optional(`"compact":`, w.Compact).text(`"state":`, w.State).
-		text(`"partialState":`, w.PartialState).text(`"digest":`, w.Digest).end('}')
+		text(`"partialState":`, w.PartialState).text(`"digest":`, w.Digest).text(`"partialDigest":`, w.PartialDigest).end('}')
 }
 
 func (l line) message(m *Message) line {

@@ -30,6 +30,9 @@ type cluster struct {
 	// For the next start.
 	isVerbose bool
 	views     []protocol.Raft
+	// Of any node.
+	digest     string
+	killStates []protocol.KillState
 }
 
 // A program starts a node, and returns what the node does with a command.
@@ -129,6 +132,9 @@ func (c *cluster) ask(id int, call any) {
 				c.results = append(c.results, kind+": "+text)
 			}
 		}
+		if len(out.Raised) > 0 {
+			c.results = append(c.results, "raised")
+		}
 		for _, answer := range out.Answers {
 			c.results = append(c.results, answer.Value+answer.Error)
 		}
@@ -142,8 +148,9 @@ func (c *cluster) ask(id int, call any) {
 			c.results = append(c.results, fmt.Sprint(len(out.Reads), " served, ", len(out.Failed), " failed"))
 		}
 		if out.Write != nil {
-			c.disks[id], c.isWriting[id] = out.Write.State, true
+			c.disks[id], c.isWriting[id], c.digest = out.Write.State, true, out.Write.Digest
 		}
+		c.killStates = append(c.killStates, out.KillStates...)
 	}
 }
 

@@ -51,6 +51,7 @@ type conn struct {
 	waiters
 	tap    tap     // nil unless the kit is the other end
 	stream *Stream // what this end has written, if the adapter names RPCs
+	bodies bodies
 
 	// The dialer's greeting, or what the acceptor has not read of it. The acceptor reads nothing
 	// else before its welcome, because net/rpc discards what the HTTP server has read ahead.
@@ -215,7 +216,13 @@ func (c *conn) send(closes flags, data []byte) {
 	if c.stream == nil {
 		c.stream = &Stream{Port: c.port, FromDialer: !c.isAcceptor}
 	}
-	pieces, err := c.stream.cut(data, closes != 0, c.network.ticks, server.Decode)
+	var pieces []piece
+	var err error
+	if server.DecodeBody != nil {
+		pieces, err = c.bodies.cut(c.stream, data, c.network.ticks, server.DecodeBody)
+	} else {
+		pieces, err = c.stream.cut(data, closes != 0, c.network.ticks, server.Decode)
+	}
 	if err != nil {
 		current.blameAdapter(c.stream.unreadable(c.end, err))
 	}
@@ -232,6 +239,9 @@ func (c *conn) postMessage(p piece) {
 		message = c.postSegment(0, nil)
 	}
 	message.Body[1] |= prompt
+	if c.network.rpcs.server.DecodeBody != nil {
+		message.Name = segment{data: p.fields}.name()
+	}
 	message.RPC = &protocol.RPC{
 		ID:     fmt.Sprintf("%d.%d.%d", c.dialer, c.dialerLife, c.number),
 		Fields: string(p.fields), Response: c.isAcceptor, Position: &p.position,
@@ -299,6 +309,9 @@ func (c *conn) take(s segment) {
 		c.greeting, c.owesWelcome, s.data = slices.Clone(s.data[:length]), length > 0, s.data[length:]
 		c.isGreeted = length > 0
 		c.offer()
+	}
+	if c.isAcceptor && c.network.rpcs.server.DecodeBody != nil {
+		c.bodies.receive(s.data)
 	}
 	c.received++
 	c.unread = append(c.unread, s.data...)

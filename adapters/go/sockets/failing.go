@@ -17,7 +17,7 @@ var failingCalls = []string{"accept", "file sync", "folder sync", "rename"}
 // failing has the calls whose next one fails, and those that have failed since the last answer.
 type failing struct {
 	due    map[string]bool
-	raised []protocol.Raised
+	raised *[]protocol.Raised
 }
 
 func (f *failing) take(call string, err syscall.Errno) error {
@@ -25,7 +25,7 @@ func (f *failing) take(call string, err syscall.Errno) error {
 		return nil
 	}
 	delete(f.due, call)
-	f.raised = append(f.raised, protocol.Raised{Access: "write"})
+	*f.raised = append(*f.raised, protocol.Raised{Access: "write"})
 	return err
 }
 

@@ -5,14 +5,19 @@ package sockets
 // The files between two calls, as kill -9 leaves them. Whitewater starts a copy of the node from each.
 
 import (
+	"math"
 	"path"
 	"strings"
 	"syscall"
 	"unicode"
+
+	"whitewater/folder"
 )
 
 // A copy is slow to start. So after this many writes to one file, ever fewer are tried.
 const writesTried = 16
+
+const livesPerWholeTwin = 8
 
 // A verb is a kind of change, as a report names it.
 type verb string
@@ -60,6 +65,18 @@ type killStates struct {
 	untried change         // the last one, if its result is still to be reported
 	writes  map[string]int // by path, since a truncation
 	renames map[string]int // by path, how often a file was renamed from it
+
+	recoveryFiles []string
+	// With Server.Recover, a sample of the twins starts the whole server: one after so many more changes.
+	changesToWhole int
+}
+
+func newKillStates(recoveryFiles []string, c *choices) *killStates {
+	k := &killStates{writes: map[string]int{}, renames: map[string]int{}, recoveryFiles: recoveryFiles, changesToWhole: math.MaxInt}
+	if recoveryFiles != nil && c.below(livesPerWholeTwin) == 0 {
+		k.changesToWhole = 1 + c.below(2<<c.below(10)) // Early changes, which make the files, get the most.
+	}
+	return k
 }
 
 func (n *node) noteKillState(next change) {
@@ -74,7 +91,10 @@ func (n *node) noteKillState(next change) {
 		return
 	}
 	n.reportKillState()
-	if next.verb != "" && k.isDue(next) {
+	if next.verb == "" {
+		return
+	}
+	if k.changesToWhole--; k.changesToWhole <= 0 || k.isDue(next, n.files.root) {
 		k.untried = next
 	}
 }
@@ -89,14 +109,19 @@ func (n *node) reportKillState() {
 	if (last.verb == removing || last.verb == renaming) && exists(last.path) {
 		last.verb = "changing"
 	}
-	n.files.disk.ReportKillState(string(last.verb) + " " + strings.TrimPrefix(last.path, n.files.root+"/"))
+	after, isWhole := string(last.verb)+" "+strings.TrimPrefix(last.path, n.files.root+"/"), n.kills.changesToWhole <= 0
+	if n.files.disk.ReportKillState(after, isWhole) && isWhole {
+		n.kills.changesToWhole = math.MaxInt
+	}
 }
 
 // isDue says whether to try the files after a change. A temporary file is tried until its second rename.
-func (k *killStates) isDue(c change) bool {
+func (k *killStates) isDue(c change, root string) bool {
 	switch {
 	case c.verb == removing || c.verb == renaming:
 		return true
+	case k.recoveryFiles != nil && !folder.Matches(k.recoveryFiles, strings.TrimPrefix(c.path, root+"/")):
+		return false
 	case k.renames[withoutRandomPart(c.path)] >= 2:
 		return false
 	case c.verb != writing:
@@ -110,11 +135,11 @@ func (k *killStates) isDue(c change) bool {
 
 // withoutRandomPart replaces the number that os.CreateTemp draws, which nearly always has 7 to 10 digits.
 func withoutRandomPart(whole string) string {
-	folder, name := path.Split(whole)
+	above, name := path.Split(whole)
 	for _, number := range strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsDigit(r) }) {
 		if len(number) >= 7 && len(number) <= 10 && number[0] != '0' {
 			name = strings.Replace(name, number, "*", 1)
 		}
 	}
-	return folder + name
+	return above + name
 }

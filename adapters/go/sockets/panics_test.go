@@ -3,8 +3,11 @@
 package sockets
 
 import (
+	"os"
 	"reflect"
 	"testing"
+
+	"whitewater/protocol"
 )
 
 func TestAPanicIsTheKitsOnlyIfItBeginsThere(t *testing.T) {
@@ -25,4 +28,10 @@ func TestAPanicIsTheKitsOnlyIfItBeginsThere(t *testing.T) {
 	c.do(1, "reflect").expect("in the kit: reflect.Value.Addr of unaddressable value at sockets/grpc_fields.go:")
 	c.start(0)
 	c.do(0, "own").expect("panic: runtime error: invalid memory address")
+}
+
+func TestAPanicAtAnInjectedErrorComesWithThatError(t *testing.T) {
+	c := newCluster(t, each(func(name string) any { return must(0, must(os.Create(name)).Sync()) }))
+	c.call(0, protocol.Call{Call: "failStorage", Access: "file sync"})
+	c.do(0, "log").expect("input/output error", "raised")
 }

@@ -51,7 +51,8 @@ func (p *pauses) set(pause protocol.Pause) {
 
 // mayPause is false during Start, after which the server must have loaded its files.
 func mayPause() bool {
-	return runtime.SimIsServer() && len(current.pauses.wanted) > 0 && current.calls > 0 && !current.isViewing
+	return runtime.SimIsServer() && len(current.pauses.wanted) > 0 && current.calls > 0 && !current.isViewing &&
+		current.stores.goroutine != runtime.SimGoroutine()
 }
 
 func beforeLock() {

@@ -14,6 +14,7 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -118,7 +119,11 @@ func TestALimitOrAnExitEndsTheNodeAndNamesTheLine(t *testing.T) {
 
 func TestAStartThatNeverReturnsIsAMistake(t *testing.T) {
 	const want = "mistake: the adapter's Start does not return"
-	newCluster(t, func(*Host) func(string) any { select {} }).expect(want, want)
+	c := newCluster(t, func(*Host) func(string) any { select {} })
+	if !strings.Contains(c.results[0], "process_test.go:") || c.results[0] != c.results[1] {
+		t.Errorf("want the same stack twice, got %q", c.results)
+	}
+	c.expect(want, want)
 }
 
 func TestOnlyAnErrorThatComesAtOnceRejectsACommand(t *testing.T) {

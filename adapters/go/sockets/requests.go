@@ -7,6 +7,7 @@ package sockets
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -46,9 +47,15 @@ func (s *Server) hasView() bool { return s.Reads != "" }
 
 func (s *Server) viewMistake() string {
 	switch {
-	case s.Decode != nil && len(s.RPCs) == 0:
-		return "has Decode, so it needs the names of the messages in RPCs"
-	case !s.hasView() && s.RPCs == nil && s.ID == nil && !s.Sessions && !s.InMemory && !s.ZeroBased && s.AnyValues != true:
+	case s.Decode != nil && s.DecodeBody != nil:
+		return "can have only one of Decode and DecodeBody"
+	case (s.Decode != nil || s.DecodeBody != nil) && len(s.RPCs) == 0:
+		return "has Decode or DecodeBody, so it needs the names of the messages in RPCs"
+	case (s.Recover != nil) != (len(s.RecoveryFiles) > 0):
+		return `needs both Recover and the RecoveryFiles that it reads, such as []string{"data/wal"}, or neither`
+	case slices.ContainsFunc(s.RecoveryFiles, isNoPattern):
+		return fmt.Sprintf("has a malformed pattern in RecoveryFiles %q", s.RecoveryFiles)
+	case !s.hasView() && s.Recover == nil && s.RPCs == nil && s.ID == nil && !s.Sessions && !s.InMemory && !s.ZeroBased && s.AnyValues != true:
 		return ""
 	case !slices.Contains([]string{"quorum", "lease", "log", "local"}, s.Reads):
 		return `needs Reads: "quorum", "lease", "log" or "local"`
@@ -64,6 +71,11 @@ func (s *Server) viewMistake() string {
 		}
 	}
 	return ""
+}
+
+func isNoPattern(pattern string) bool {
+	_, err := path.Match(pattern, "")
+	return err != nil
 }
 
 func (s *Server) declareView(about *protocol.About) {

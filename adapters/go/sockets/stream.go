@@ -30,6 +30,11 @@ type Stream struct {
 	// Port is the one that was dialed, and FromDialer says which side has written the bytes.
 	Port       int
 	FromDialer bool
+	// Status is that of the HTTP response whose body this is, or 0.
+	Status int
+	// State is for a format in which a message depends on earlier ones. It stays for the stream's next
+	// message, unless this one turns out to be incomplete. So replace the value, and do not change it.
+	State any
 
 	data                           []byte
 	at                             int
@@ -155,13 +160,13 @@ func (s *Stream) next(decode func(*Stream) (any, error)) (fields []byte, err err
 	if decode == nil {
 		return s.nextJSON(), nil
 	}
-	types := s.gobTypes
+	types, state := s.gobTypes, s.State
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = fmt.Errorf("it panics%s: %v", place(), cause)
 		}
 		if s.isStarved {
-			s.at, s.gobTypes, fields, err = 0, types, nil, nil
+			s.at, s.gobTypes, s.State, fields, err = 0, types, state, nil, nil
 		}
 	}()
 	message, err := decode(s)

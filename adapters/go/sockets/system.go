@@ -12,6 +12,7 @@ import (
 	"os"
 	"path"
 	"runtime"
+	"sync"
 	"syscall"
 
 	"whitewater/protocol"
@@ -22,7 +23,7 @@ type system struct{}
 
 func init() {
 	simulateEarly() // The guard has done that already, on the systems that have one.
-	os.Sim, http.SimTransport = system{}, ownTransport
+	os.Sim, http.SimTransport, sync.SimPool = system{}, ownTransport, ownPool
 }
 
 func refuseSocket(domain int) {
@@ -30,7 +31,7 @@ func refuseSocket(domain int) {
 	switch {
 	case isBorrowing, domain == netlink && !runtime.SimIsServer():
 	case domain == netlink:
-		system{}.Refuse("the list of network interfaces")
+		system{}.Refuse("a netlink socket")
 	case domain == syscall.AF_UNIX:
 		system{}.Refuse("a Unix socket")
 	default:
@@ -55,6 +56,13 @@ func (system) Lookup(host string) ([]net.IPAddr, error) {
 		return []net.IPAddr{{IP: net.IP{127, 0, 0, 1}}}, nil
 	}
 	return running().network.addresses.lookup(host)
+}
+
+func (system) Home() net.IP {
+	if !runtime.SimIsServer() {
+		return nil
+	}
+	return current.network.addresses.of(current.ID, 0).IP
 }
 
 func (s system) WriteRaw(net.SimConn, func(uintptr) bool) error {

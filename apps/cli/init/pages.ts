@@ -17,6 +17,7 @@ const KIT_DOC_DESTINATIONS: Readonly<Record<string, Readonly<Record<string, stri
     'go.md': 'README.md',
     'go-files.md': 'folder/README.md',
     'go-goroutines.md': 'goroutines/README.md',
+    'go-large-servers.md': 'sockets/LARGE.md',
     'go-servers.md': 'sockets/README.md',
   },
   java: { 'java.md': 'README.md', 'java-threads.md': 'threads/README.md' },

@@ -128,7 +128,6 @@ export const PROGRAM: Program = {
     'stream-full',
     'stream-file',
     'direct-socket',
-    'interfaces',
     'random-device',
   ],
   differs: {

@@ -63,7 +63,9 @@ func (t toolchain) addPlaces(files map[string]string, arguments []string) error 
 	}
 	for _, one := range packages {
 		if one.ImportPath == socketsPath && one.Dir != "" {
-			files[filepath.Join(one.Dir, "places_listed.go")] = placesText(placesIn(packages))
+			places, err := placesIn(packages)
+			files[filepath.Join(one.Dir, "places_listed.go")] = placesText(places)
+			return err
 		}
 	}
 	return nil
@@ -109,23 +111,59 @@ func (p listedPackage) pathOf(file string) string {
 	return file
 }
 
-func placesIn(packages []listedPackage) []place {
-	finder := placeFinder{counts: map[string]int{}}
+func (p listedPackage) texts() []string {
+	texts := make([]string, len(p.GoFiles))
+	for i, file := range p.GoFiles {
+		text, _ := os.ReadFile(filepath.Join(p.Dir, file)) // The compiler reports any error.
+		texts[i] = string(text)
+	}
+	return texts
+}
+
+// With this comment, the project's own code asks for the places of a downloaded package. As for the go
+// command, a path that ends in /... includes the packages below it.
+var placesComment = regexp.MustCompile(`(?m)^//whitewater:places\b(.*)`)
+
+// packagesWithPlaces returns their paths.
+func packagesWithPlaces(packages []listedPackage) (map[string]bool, error) {
+	chosen, patterns := map[string]bool{}, []string{}
 	for _, p := range packages {
-		if !p.isOwn() {
+		if chosen[p.ImportPath] = p.isOwn(); p.isOwn() {
+			for _, match := range placesComment.FindAllStringSubmatch(strings.Join(p.texts(), "\n"), -1) {
+				patterns = append(patterns, strings.Fields(match[1])...)
+			}
+		}
+	}
+	for _, pattern := range patterns {
+		path, includesBelow := strings.CutSuffix(pattern, "/...")
+		isFound := false
+		for _, p := range packages {
+			if !p.Standard && (p.ImportPath == path || includesBelow && strings.HasPrefix(p.ImportPath, path+"/")) {
+				chosen[p.ImportPath], isFound = true, true
+			}
+		}
+		if !isFound {
+			return nil, fmt.Errorf("//whitewater:places names %s, but the program imports no such package: "+
+				"`go list -deps -tags simgo` lists its packages", pattern)
+		}
+	}
+	return chosen, nil
+}
+
+func placesIn(packages []listedPackage) ([]place, error) {
+	finder := placeFinder{counts: map[string]int{}}
+	chosen, err := packagesWithPlaces(packages)
+	for _, p := range packages {
+		if !chosen[p.ImportPath] {
 			continue
 		}
-		texts := make([]string, len(p.GoFiles))
-		for i, file := range p.GoFiles {
-			text, _ := os.ReadFile(filepath.Join(p.Dir, file)) // The compiler reports any error.
-			texts[i] = string(text)
-		}
+		texts := p.texts()
 		finder.hasConds = strings.Contains(strings.Join(texts, ""), "sync.Cond")
 		for i, file := range p.GoFiles {
 			finder.search(p.pathOf(file), texts[i])
 		}
 	}
-	return finder.places
+	return finder.places, err
 }
 
 type placeFinder struct {

@@ -3,6 +3,8 @@
 package main
 
 import (
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -80,6 +82,35 @@ func TestListingIgnoresTheOutputFlag(t *testing.T) {
 	for _, line := range []string{"-o bin/a -trimpath ./server", "-trimpath -o=bin/a ./server"} {
 		if got := strings.Join(withoutOutput(strings.Fields(line)), " "); got != "-trimpath ./server" {
 			t.Errorf("%s: got %s", line, got)
+		}
+	}
+}
+
+func TestACommentAsksForThePlacesOfDownloadedPackages(t *testing.T) {
+	for pattern, want := range map[string]string{
+		"a.org/raft":     "a.org/raft own",
+		"a.org/raft/...": "a.org/raft a.org/raft/log own",
+		"a.org/raf":      "names a.org/raf, but the program imports no such package",
+	} {
+		folder := t.TempDir()
+		if err := os.WriteFile(filepath.Join(folder, "a.go"), []byte("package main\n\n//whitewater:places "+pattern+"\n"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		packages := []listedPackage{
+			{ImportPath: "a.org/raft", Module: &listedModule{}},
+			{ImportPath: "a.org/raft/log", Module: &listedModule{}},
+			{ImportPath: "a.org/rafter", Module: &listedModule{}},
+			{ImportPath: "own", Dir: folder, GoFiles: []string{"a.go"}},
+		}
+		chosen, err := packagesWithPlaces(packages)
+		var got []string
+		for _, p := range packages {
+			if chosen[p.ImportPath] {
+				got = append(got, p.ImportPath)
+			}
+		}
+		if strings.Join(got, " ") != want && (err == nil || !strings.Contains(err.Error(), want)) {
+			t.Errorf("%s: got %v and %v", pattern, got, err)
 		}
 	}
 }

@@ -13,6 +13,8 @@ var Sim interface {
 	Dial(ctx context.Context, from, to *TCPAddr) (SimConn, error)
 	Listen(*TCPAddr) (SimListener, error)
 	Lookup(host string) ([]IPAddr, error)
+	// Home is the address from which the caller's connections come, or nil.
+	Home() IP
 	// Control, ReadRaw and WriteRaw are the methods of syscall.RawConn.
 	Control(f func(uintptr)) error
 	ReadRaw(c SimConn, f func(uintptr) bool) error
