@@ -60,6 +60,8 @@ export class Applier {
   answers = new AnswerSums([0, 0, 0]);
   /** By version: the state with which it begins. Undefined if the machine is durable, or begins with a snapshot. */
   readonly initial: Facts['initial'];
+  /** Until a write has stored `initial`, a later start could not undo what the machine has applied. */
+  awaitsFirstWrite = false;
   private readonly isDurable: boolean;
   /** What is committed but not applied, in order, each with the tick in which it arrived. */
   private queue: { readonly item: Entry | Snapshot; readonly since: number }[] = [];
@@ -93,6 +95,7 @@ export class Applier {
     if (snapshot !== null && kept < snapshot.index) this.install(snapshot);
     else if (snapshot !== null) this.readHeader(snapshot);
     else if (!this.isDurable) this.initial = this.versions.returnTo(initial);
+    this.awaitsFirstWrite = this.initial !== undefined && Object.keys(initial).length === 0;
     // A durable state machine has these entries already. The log shows which requests they were, so
     // none is applied again, but their results are gone.
     for (const entry of entries) {
@@ -134,6 +137,7 @@ export class Applier {
    * Otherwise, it could apply 5@2 and restart with a log that still has 5@1, or ends at index 4.
    */
   takeDue(stableIndex: LogIndex): (Entry | Snapshot)[] {
+    if (this.awaitsFirstWrite) return [];
     const count = this.queue.findIndex(({ item }) => this.isDurable && item.index > stableIndex);
     return this.queue.splice(0, count < 0 ? Infinity : count).map(({ item }) => item);
   }

@@ -398,6 +398,7 @@ export class Host {
       throw new Error(`${problem}. Repair its store, and start the node again`, { cause });
     }
     this.writer.end(batch);
+    this.applier.awaitsFirstWrite = false;
     for (const send of batch.held) send();
     for (const send of batch.voteRequests.values()) send();
     acknowledgeWrite(this.node, batch.position, this.out);

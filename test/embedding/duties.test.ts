@@ -2,7 +2,7 @@
 // goes back in time.
 
 import { expect, it } from 'vitest';
-import type { HostSettings } from '../../core/host/index.ts';
+import { FIRST_RECORD, type HostSettings } from '../../core/host/index.ts';
 import { command, copyOf, Hosts, List } from './hosts.ts';
 
 function warningsOf(settings: Partial<HostSettings> = {}, seed = 1) {
@@ -78,6 +78,13 @@ it('a machine that has kept its state begins again from that of its first start'
     throw new Error('not supported');
   };
   expect(() => cluster.start(0)).toThrow("not in the state of this node's first start");
+});
+
+it('a new node applies nothing before it has stored the first state of its machine', () => {
+  const cluster = new Hosts();
+  cluster.start(2, { store: { read: () => [FIRST_RECORD], write: () => undefined } });
+  const { status } = cluster.tick(50).hosts[2];
+  expect([status.commitIndex, status.lastApplied]).toEqual([1, 0]);
 });
 
 it('a follower that has gone back in time is named, and no longer keeps its leader in office', () => {
