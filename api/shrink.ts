@@ -16,8 +16,26 @@ export function shrunkScenario(
   options: RunOptions,
   failure: RaftFailure,
 ): string {
-  const { stateMachine, service, workload, invariants = [], raft } = options;
-  const runner = new FuzzRunner({ stateMachine, service, workload, invariants, raft });
+  const {
+    stateMachine,
+    service,
+    workload,
+    invariants = [],
+    raft,
+    version,
+    previous,
+    deployed,
+  } = options;
+  const runner = new FuzzRunner({
+    stateMachine,
+    service,
+    workload,
+    invariants,
+    raft,
+    version,
+    previous,
+    deployed,
+  });
   const recording = recordingOf(scenario, options, failure);
   const shrinker = runner.startShrinker(recording, { budgetWork: WORK_MAX });
   if (shrinker.fails) ended(shrinker);

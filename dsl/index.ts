@@ -91,7 +91,7 @@ export { NOWHERE, tokensIn } from './syntax/tokens.ts';
 export { traitsOf } from './kinds/traits.ts';
 export { clientIndex, nodeIndex } from './words/vocabulary.ts';
 
-export type { Invariant, RunOptions } from './context/run-options.ts';
+export { type Invariant, type RunOptions, serviceOptionsOf } from './context/run-options.ts';
 export { chunksOf, describesTest } from './session/pieces.ts';
 export { complete, type Completion, type Surroundings } from './parser/completion.ts';
 export { Session, type SessionEvent, type SessionSettings } from './session/session.ts';

@@ -209,6 +209,9 @@ export { culpritLines } from './service/culprit.ts';
 export { findingOfError, findingOfInvariant } from './service/findings.ts';
 export { type LoneCall, LoneNode } from './service/lone-node.ts';
 export { damaged } from './service/damage.ts';
+export { oldCodeOf } from './host/shipped/code.ts';
+export type { OperatorMistake } from './state/setup.ts';
+export { oldCodeIn } from './state/host-settings.ts';
 export { Trial } from './service/trial.ts';
 export { wrapClocksAndRandomness } from './service/wrapped-globals.ts';
 export { SERVICE_PROPERTY } from './common/findings/finding.ts';
@@ -229,7 +232,16 @@ export {
 } from './service/tally.ts';
 export { HOST } from './state/host-settings.ts';
 export { ServiceMistake } from './service/mistake.ts';
-export { Service, type StateMachineFactory } from './service/service.ts';
+export { Service } from './service/service.ts';
+export {
+  type Deploy,
+  deployedOf,
+  type DeployedService,
+  oldCodeMax,
+  oldestOf,
+  type PreviousService,
+  type StateMachineFactory,
+} from './service/versions.ts';
 export { drawRequest, type Workload, WORKLOAD_HEADLINE } from './service/workload.ts';
 export { LOAD_KEY } from './clients/load.ts';
 export { type Packet, PACKET_KINDS, type PacketKind, isSameRequest } from './common/packet.ts';

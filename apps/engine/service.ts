@@ -16,7 +16,15 @@ import { projectFileError, projectFileText } from '../system/project/project-fil
 import { placeOfError, withSyntaxPlace } from './places.ts';
 import { importGuarded } from './service-guard.ts';
 
-const EXPORTS = ['service', 'workload', 'invariants', 'sometimes'] as const;
+const EXPORTS = [
+  'service',
+  'workload',
+  'invariants',
+  'sometimes',
+  'version',
+  'previous',
+  'deployed',
+] as const;
 const GUIDE_HINT =
   'docs/testing-your-service.md shows such a module, and `init service` writes one';
 
@@ -48,7 +56,8 @@ export async function loadService(project: Project, module: string, current: str
   try {
     const options = ownCodeOptions(exported);
     if (options.service === undefined) throw new TypeError('service is undefined');
-    return { name: new Service(options.service).name, options };
+    const { version, previous, deployed } = options;
+    return { name: new Service(options.service, { version, previous, deployed }).name, options };
   } catch (error) {
     const { cause } = error as Error;
     const why = error instanceof ServiceMistake ? error.details.why : undefined;

@@ -3,10 +3,12 @@
 import type { Exploration, ExploreOptions, ScopeRejection } from '../../sim/explore/index.ts';
 import {
   type CommandInvariant,
+  type Deploy,
   type EditionName,
   type EvidenceKind,
   type FindingPattern,
   type MachineDefinition,
+  type OperatorMistake,
   type RaftFactory,
   type Sometimes,
   type Stage,
@@ -26,7 +28,7 @@ export interface Invariant {
   check(world: World): unknown;
 }
 
-export interface RunOptions {
+export interface RunOptions extends Deploy {
   /** The seed of tests without a `seed` line. Default '1'. */
   readonly seed?: string;
   /** The edition that draws the random runs of tests without an `edition` line. Default: the newest. */
@@ -94,6 +96,8 @@ export interface RunOptions {
   readonly service?: StateMachineFactory | undefined;
   /** @internal Which host runs the built-in Raft. Default: `Host` for a service, if it can run the test. */
   readonly host?: 'simulated' | 'shipped' | undefined;
+  /** @internal */
+  readonly mistake?: OperatorMistake | undefined;
   /** Draws the requests that random runs and busy clients send to a custom state machine. */
   readonly workload?: Workload | undefined;
   /** Keep every statement that is carried out, for `TestRun.recording`. */
@@ -105,4 +109,16 @@ export interface RunOptions {
 /** The user's state machine, in whichever form it was given. */
 export function serviceOf({ service, stateMachine }: RunOptions): StateMachineFactory | undefined {
   return service ?? (stateMachine && (() => machineOf(stateMachine)));
+}
+
+/** What a `Service` takes besides the state machine. */
+export function serviceOptionsOf({
+  invariants = [],
+  sometimes,
+  version,
+  previous,
+  deployed,
+}: RunOptions) {
+  const ofCommands = invariants.filter((one) => 'afterCommand' in one);
+  return { invariants: ofCommands, sometimes, version, previous, deployed };
 }

@@ -12,6 +12,7 @@ import {
   HOST,
   IS_PLANTED,
   nameOf,
+  oldCodeIn,
   findProperty,
   PROPERTIES,
   propertyOf,
@@ -46,7 +47,12 @@ import type { Recording } from './recording.ts';
 import { withValues } from '../parser/with-values.ts';
 import { mergeStrictness, recordedStrictness } from '../results/strictness.ts';
 import type { Problem, TestResult } from '../results/result.ts';
-import { type Invariant, type RunOptions, serviceOf } from '../context/run-options.ts';
+import {
+  type Invariant,
+  type RunOptions,
+  serviceOf,
+  serviceOptionsOf,
+} from '../context/run-options.ts';
 import type { RunState, Wait } from '../context/run.ts';
 import { StatementRun, type SharedRunParts } from './run-at-place.ts';
 import { type Scope, textOf } from '../scope/scope.ts';
@@ -572,16 +578,18 @@ function seedOf(test: TestCase, options: RunOptions): string {
 }
 
 function initialRunState(test: TestCase, options: RunOptions, seed: string): RunState {
-  const { workload, raft, disabled = [] } = options;
+  const { raft, disabled = [] } = options;
   const service = serviceOf(options);
   if (service !== undefined && raft?.about.server !== undefined)
     throw new RangeError(`${nameOf(raft.about)} is a whole server, with its own state machine`);
   const expected = test.expectedViolation?.name.toLowerCase();
   const isOnHost = usesHost(test, options);
   const cluster = setupFor(test, isOnHost ? HOST : raft?.about);
+  const isOld = isOnHost && oldCodeIn(cluster.ownSettings) > 0;
+  const workload = (isOld ? options.deployed?.workload : undefined) ?? options.workload;
   const world = new World({
     ...cluster,
-    ...(isOnHost && { usesHost: true, ...hostSettingsOf(test, cluster) }),
+    ...(isOnHost && { usesHost: true, mistake: options.mistake, ...hostSettingsOf(test, cluster) }),
     seed,
     edition: test.edition ?? options.edition,
     ...(raft !== undefined && librarySettingsOf(test)),
@@ -603,7 +611,7 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),
     ...(service === undefined
       ? {}
-      : { service: new Service(service, commandChecksOf(options), seed) }),
+      : { service: new Service(service, serviceOptionsOf(options), seed) }),
     ...(workload === undefined ? {} : { workload }),
     ...(raft === undefined ? {} : { raft: raft.begin() }),
   });
@@ -614,10 +622,6 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
   const frames = new FrameStack([frameOf(test.statements, test.file, test.variables)]);
   const isPlan = options.plan === true || test.plan;
   return { test, frames, options, isPlan, world, randomRuns: 0 };
-}
-
-function commandChecksOf({ invariants = [], sometimes }: RunOptions) {
-  return { invariants: invariants.filter((one) => 'afterCommand' in one), sometimes };
 }
 
 function copyRunState(state: RunState): RunState {

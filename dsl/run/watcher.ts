@@ -239,7 +239,7 @@ export class Watcher implements RunWatcher {
     for (const invariant of this.invariants) {
       if (this.outcome.failure !== null) return;
       const { world } = this.state;
-      if (world.setup.service?.isSpoiled === true) break;
+      if (world.setup.service?.isSpoiled === true || hasEarlierVersion(world)) break;
       const complaint = (): string | undefined =>
         complaintOf(invariant.name, () => invariant.check(world));
       const sentence = complaint();
@@ -476,4 +476,10 @@ export class Watcher implements RunWatcher {
 
 function askerOf(kind: WatchKind): AssertionKind {
   return kind === 'always' || kind === 'never' ? kind : 'eventually';
+}
+
+/** The user's invariants describe the newest version of a service. */
+function hasEarlierVersion({ setup: { service }, nodes }: RunState['world']): boolean {
+  if (service === undefined || service.code.oldest === service.code.newest) return false;
+  return nodes.some(({ machine }) => machine.replica?.step.version !== service.code.newest);
 }

@@ -31,6 +31,7 @@ import {
   isLeaderCutOff,
   requestsToBothLeaders,
 } from './deposed-leaders.ts';
+import { upgrades } from './deploy.ts';
 import { type Dice, drawExponentialGap, streamsOf } from './dice.ts';
 import { fillerRequest } from './filler-request.ts';
 import { canDoFault, drawsReads } from './fault-kinds.ts';
@@ -362,6 +363,8 @@ export class Generator implements RandomStream {
         this.queue.push(steadyLoad);
       }
       const pause = goroutinePause(world, this.seed, this.order.words, this.decisions, until);
+      if (!this.isBusyPhase)
+        this.queue.push(upgrades(world, this.seed, this.order, this.decisions));
       this.queue.push(pause, this.extraFault(world), this.fault(world), this.wait(world, until));
     } else if (this.order.until !== null && world.now < until) {
       this.queue.push(until);

@@ -248,7 +248,7 @@ export function optionChanges(context: GeneratorContext, id: NodeId): ((node: No
           `set ${node}.${name} to ${value}`,
     ),
     ...settings
-      .filter(({ shared }) => shared !== true)
+      .filter(({ shared, percent }) => shared !== true && percent !== 0)
       .map((setting) => [setting.name, drawSettingValue(dice, setting)] as const)
       .map(
         ([name, value]) =>

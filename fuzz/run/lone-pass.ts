@@ -1,13 +1,20 @@
 // The pass with which a random run on a service begins: trials of the state machine alone, which
 // make far more commands a second than a cluster.
 
-import { recordedStrictness, type RunOptions, seedText, strictnessLines } from '../../dsl/index.ts';
+import {
+  recordedStrictness,
+  type RunOptions,
+  seedText,
+  serviceOptionsOf,
+  strictnessLines,
+} from '../../dsl/index.ts';
 import {
   type EditionName,
   findingOfError,
   type LoneCall,
   LoneNode,
   NEWEST_EDITION,
+  oldCodeMax,
   Service,
   type ServiceTally,
   type StateMachineFactory,
@@ -17,6 +24,7 @@ import {
   Trial,
   type WorkloadAnswer,
 } from '../../sim/index.ts';
+import { drawOldCode } from '../generate/deploy.ts';
 import { streamsOf } from '../generate/dice.ts';
 import { TUNINGS } from '../generate/tuning.ts';
 import { loneCallLines, loneClusterLine } from '../scenario/index.ts';
@@ -54,7 +62,7 @@ export function loneFailureText(spec: RunSpec, { calls, seed, hasSession }: Lone
     ...strictnessLines(recordedStrictness(spec, undefined)),
     'plan',
     `seed ${seedText(seed)}`,
-    loneClusterLine(hasSession),
+    loneClusterLine(hasSession, calls),
     ...loneCallLines(calls),
   ];
   return `${lines.join('\n')}\n`;
@@ -68,6 +76,7 @@ export class LonePass {
   private readonly answers: WorkloadAnswer[] = [];
   private readonly reached = new Map<string, boolean>();
   private damaged = 0;
+  private compared = 0;
   private trials = 0;
   private stepsLeft: number;
   private reduction: Generator<null, void> | undefined;
@@ -102,7 +111,11 @@ export class LonePass {
   /** The tally of the whole run. `later` is that of its cluster, which after a failure only repeats commands. */
   tally(later: ServiceTally | undefined): ServiceTally {
     const { answers, reached, damaged } = this;
-    const own = { ...tallyOf(answers, reached), alone: { commands: answers.length, damaged } };
+    const own = {
+      ...tallyOf(answers, reached),
+      alone: { commands: answers.length, damaged },
+      ...(oldCodeMax(this.subject) > 0 && { deploy: { commands: this.compared, upgrades: 0 } }),
+    };
     const sum = sumServiceTallies(own, this.failure === undefined ? later : undefined) ?? own;
     const sometimes = Object.entries(sum.sometimes).map(
       ([name, runs]) => [name, Math.min(runs, 1)] as const,
@@ -111,20 +124,22 @@ export class LonePass {
   }
 
   private makeTrial(): void {
-    const { service: factory, workload, invariants = [], sometimes = [] } = this.subject;
+    const { service: factory, workload, sometimes = [], deployed } = this.subject;
     const seed = `${this.seed}-${this.trials}`;
     const first = this.isOpening ? FIRST_TRIALS.at(this.trials) : undefined;
     const steps = first ?? streamsOf(seed, 'alone')('steps').pick(TRIAL_STEPS);
     this.trials += 1;
     const checks = {
-      invariants: invariants.filter((one) => 'afterCommand' in one),
+      ...serviceOptionsOf(this.subject),
       sometimes: sometimes.filter(({ name }) => this.reached.get(name) !== true),
     };
+    const oldCode = drawOldCode(seed, oldCodeMax(checks));
+    const deploy = oldCode > 0 ? { oldCode, workload: deployed?.workload ?? workload } : undefined;
     let trial: Trial | undefined;
     let node: LoneNode | undefined;
     try {
       node = new LoneNode(new Service(factory, checks, seed));
-      trial = new Trial(node, workload, seed);
+      trial = new Trial(node, workload, seed, deploy);
       trial.run(steps);
     } catch (error) {
       this.failure = { error, calls: node?.calls ?? [], seed, hasSession: false };
@@ -133,6 +148,7 @@ export class LonePass {
         this.reduction = this.reduce(this.failure, node.service);
     }
     this.stepsLeft -= Math.max(1, trial?.steps ?? 0);
+    this.compared += node?.service.old?.compared ?? 0;
     this.answers.push(...(trial?.answers ?? []));
     this.damaged += node?.calls.filter(({ kind }) => kind === 'damaged').length ?? 0;
     for (const [name, is] of node?.service.reached ?? []) this.reached.set(name, is);

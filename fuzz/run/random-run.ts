@@ -17,7 +17,7 @@ import {
   type TestRun,
   withoutLacks,
 } from '../../dsl/index.ts';
-import { NEWEST_EDITION, type TraceEvent } from '../../sim/index.ts';
+import { NEWEST_EDITION, oldCodeMax, type TraceEvent } from '../../sim/index.ts';
 import { drawProfile, profileLines } from '../generate/profile.ts';
 import { TUNINGS } from '../generate/tuning.ts';
 import { profileWithinFaultModel } from '../generate/within-model.ts';
@@ -128,7 +128,7 @@ export class RandomRun {
       ...options,
       ...recordedStrictness(spec, options.raft?.about),
     });
-    const test = testOf(specText(spec, about));
+    const test = testOf(specText(spec, about, oldCodeMax(options)));
     const { fitsTimeouts } = TUNINGS[spec.edition ?? NEWEST_EDITION];
     const fitting = about === undefined ? test : withoutLacks(test, about, fitsTimeouts);
     const run = runner.start(fitting, { record: true });

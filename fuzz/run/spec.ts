@@ -23,6 +23,7 @@ import {
 } from '../../sim/index.ts';
 import { type Dice, type RandomStreams, streamsOf } from '../generate/dice.ts';
 import { drawInitialLogs } from '../generate/initial-logs.ts';
+import { drawOldCode } from '../generate/deploy.ts';
 import { drawSettingValue } from '../generate/own-settings.ts';
 import { drawPace, type ProfileOverrides } from '../generate/profile.ts';
 import { type Distribution, type Tuning, TUNINGS } from '../generate/tuning.ts';
@@ -66,8 +67,11 @@ export function drawingSeedOf({ seed, edition = NEWEST_EDITION }: RunSpec): stri
   return TUNINGS[edition].avoidsEqualSeeds ? distinctSeedOf(seed) : seed;
 }
 
-/** The scenario of a run. Each setting has its own stream, so overriding one changes no other. */
-export function specText(spec: RunSpec, about?: Implementation): string {
+/**
+ * The scenario of a run. Each setting has its own stream, so overriding one changes no other. `oldCodeMax` is that of
+ * the service.
+ */
+export function specText(spec: RunSpec, about?: Implementation, oldCodeMax = 0): string {
   const { profile, overrides, edition = NEWEST_EDITION } = spec;
   const seed = drawingSeedOf(spec);
   const dice = streamsOf(seed, 'cluster');
@@ -87,7 +91,9 @@ export function specText(spec: RunSpec, about?: Implementation): string {
     about?.isHost === true ||
     (about?.server !== undefined && !about.can.has('given-logs'));
   const isCalm = hasCalmPhase(spec, dice);
+  const oldCode = about?.isHost === true ? drawOldCode(seed, oldCodeMax) : 0;
   const options = [
+    ...(oldCode > 0 ? [`setting oldCode ${oldCode}`] : []),
     ...learnersOption(
       dice,
       overrides.learners ?? (isTopicBeyondStage(spec, 'changes') ? 0 : undefined),

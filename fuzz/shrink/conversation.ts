@@ -24,26 +24,43 @@ export interface Conversation {
 const SOURCES = ['none', 'own', 'all'] as const;
 
 /** What led to the last call of the state machine, which is where the run has failed. */
-export function conversationIn({ lastCall, damaged }: Service): Conversation | undefined {
+export function conversationIn({ lastCall, damaged, old }: Service): Conversation | undefined {
   if (lastCall === undefined) return undefined;
   const looks = [];
   for (let look = lastCall.replica.looks; look !== null; look = look.earlier) looks.push(look);
   const requests = [
-    ...pathTo(lastCall.after).map(({ count, entry, seen }) => ({
-      ...{ order: count, method: 'apply', text: entry.command, entry },
-      ...{ answer: seen.value, outcome: seen.kind },
+    ...pathTo(lastCall.after).map((step) => ({
+      ...{ order: step.count, method: 'apply', text: step.entry.command, entry: step.entry },
+      ...{ answer: step.seen.value, outcome: step.seen.kind, oldCode: old?.oldCodeAt(step) },
     })),
     ...looks.reverse().map(({ step, method, text, value }) => ({
       ...{ order: step.count + 0.5, method, text, entry: undefined },
-      ...{ answer: value, outcome: method === 'read' ? 'done' : 'mismatch' },
+      ...{ answer: value, outcome: method === 'read' ? 'done' : 'mismatch', oldCode: undefined },
     })),
   ].sort((one, other) => one.order - other.order);
-  let [client, term] = [1, 0];
-  const exchanges = [...requests, { ...lastCall, answer: '', outcome: undefined }].map(
-    ({ method, text, entry, answer, outcome }): Exchange => {
-      [client, term] = [entry?.request.client ?? client, entry?.term ?? term];
+  const last = {
+    ...lastCall,
+    answer: '',
+    outcome: undefined,
+    oldCode: old?.oldCodeOfCall(lastCall),
+  };
+  let [client, term, code] = [1, 0, 0];
+  const all = [...requests, last];
+  const firstCode = all.find(({ oldCode }) => oldCode !== undefined)?.oldCode ?? 0;
+  const exchanges = all.flatMap(
+    ({ method, text, entry, answer, outcome, oldCode: own }, at): Exchange[] => {
+      const oldCode = own ?? (at === 0 ? firstCode : code);
+      const isSwitch = entry?.kind === 'no-op';
+      if (entry !== undefined && !isSwitch) [client, term] = [entry.request.client, entry.term];
+      const change: Exchange[] =
+        oldCode === code ? [] : [{ kind: 'code', text: `${oldCode}`, client, term, answer: '' }];
+      code = oldCode;
+      if (isSwitch) return change;
       const kind = method === 'read' ? 'query' : damaged.has(text) ? 'damaged' : 'command';
-      return { kind, text, client, term, answer, outcome, sender: entry?.request.client };
+      return [
+        ...change,
+        { kind, text, client, term, answer, outcome, sender: entry?.request.client },
+      ];
     },
   );
   return { exchanges: withoutEmptyTerms(exchanges), hasSession: false };
@@ -100,7 +117,7 @@ function without(
     const prefix = source === 'own' && old.sender !== undefined ? `${old.sender} ` : '';
     const words = split(old.text);
     const text =
-      source === 'none' || old.kind === 'damaged'
+      source === 'none' || old.kind === 'damaged' || old.kind === 'code'
         ? old.text
         : words.map((word) => renamed.get(`${prefix}${word}`) ?? word).join('');
     const { outcome, value = '' } = answerOf(node, { ...old, text }) ?? {};

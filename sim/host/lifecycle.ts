@@ -92,6 +92,8 @@ function runShippedHost(world: HostWorld, host: SimulatedHost): void {
   const verdict = disk.inspect();
   const shipped = startShippedHost(world, host);
   if (typeof shipped === 'string') {
+    if (world.setup.mistake?.explains(host, shipped) === true)
+      return host.life.enter('down', shipped);
     if (verdict.ok) return reportShippedError(world, `${host.name} does not start`, shipped);
     const reason = damageText(verdict);
     return retire(world, host, { condition: 'corrupt', during: 'start', reason });

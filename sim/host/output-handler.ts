@@ -20,6 +20,7 @@ import { deriveConfigurationEvent, deriveRoleEvents } from './derived-events.ts'
 import { queueWrite } from './disk-bandwidth.ts';
 import type { PendingWrite } from '../node/disk.ts';
 import { failsSlowly, keepWritesFailing } from './failing-disk.ts';
+import { upgradesFormerMember } from './shipped/code.ts';
 import { failShippedWrite, isOfShippedHost, reportShippedError } from './shipped/lifecycle.ts';
 import { dutiesAfterOutput, dutiesBeforeWriteConfirmation } from './host-duties.ts';
 import { countCoreEvent, countEvent, noteTruncation } from './node-events.ts';
@@ -132,6 +133,9 @@ function finishShippedCall(
     world.out.clear();
     const index = host.disk.firstDamagedIn((at) => core.log.entryAt(at));
     if (index === host.machine.lastApplied + 1) retireForCorruptEntry(world, host, { index });
+    else if (upgradesFormerMember(world, host)) crashNode(world, host, messageOf(error));
+    else if (world.setup.mistake?.explains(host, messageOf(error)) === true)
+      crashNode(world, host, messageOf(error));
     else reportShippedError(world, `${host.name} stops`, messageOf(error));
     return;
   }

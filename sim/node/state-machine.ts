@@ -16,6 +16,7 @@ import { foldNumber, foldText } from '../common/determinism/hash.ts';
 import { Replica } from '../service/replica.ts';
 import type { Service } from '../service/service.ts';
 import { plainStateOf } from '../service/custom-state-machine.ts';
+import { switchEntry } from '../service/versions.ts';
 import type { Sealed } from './sealed.ts';
 
 /** The result of applying an entry. `expired`: the client's session has expired, so the entry had no effect. */
@@ -99,6 +100,11 @@ class WritableStateMachine {
       : this.executeOnReplica(this.replica, entry);
   }
 
+  /** @internal Takes the user's state machine to another version; see `switchEntry`. */
+  switchTo(version: number, position: Pick<Entry, 'index' | 'term'>): void {
+    if (this.replica !== null) this.step(this.replica, switchEntry(version, position));
+  }
+
   /** @internal Notes how far a `Host` has applied, and the hash of its sessions. */
   followHost(lastApplied: number, digest: number): void {
     this.lastApplied = lastApplied;
@@ -153,6 +159,11 @@ class WritableStateMachine {
       machine.sessionDigests.set(session[0], sessionDigest(...session));
     }
     machine.digest = machine.wholeDigest();
+    // A `Host` also restores a state only to compare it, and its sessions then stay.
+    machine.followHost(
+      read.lastApplied,
+      (replaced as WritableStateMachine | undefined)?.hostDigest ?? 0,
+    );
     if (service !== undefined) {
       const replica = replaced?.replica ?? new Replica(service);
       replica.restore(read.own ?? '');
@@ -181,10 +192,15 @@ class WritableStateMachine {
   private executeOnReplica(replica: Replica, entry: Entry): Applied {
     // A write of the checks' own client only tests for progress, so the user's machine never sees it.
     if (isProbe(entry.request.client)) return DONE;
-    const before = replica.step;
-    const result = replica.apply({ ...entry, command: commandText(entry.command) });
-    this.digest ^= foldText(4, before.id) ^ foldText(4, replica.step.id);
+    const result = this.step(replica, { ...entry, command: commandText(entry.command) });
     this.noteData(result.value);
+    return result;
+  }
+
+  private step(replica: Replica, entry: Entry): Applied {
+    const before = replica.step;
+    const result = replica.apply(entry);
+    this.digest ^= foldText(4, before.id) ^ foldText(4, replica.step.id);
     return result;
   }
 

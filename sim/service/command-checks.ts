@@ -23,8 +23,8 @@ export interface AppliedCommand<Machine = unknown> extends Applied {
   /** Copies of the state machine. Each check gets its own. */
   readonly before: Machine;
   readonly after: Machine;
-  /** All commands before this one, in the order of the log. */
-  readonly earlier: readonly (Applied & { readonly command: string })[];
+  /** All commands before this one, in the order of the log. One that an earlier version has applied has its number. */
+  readonly earlier: readonly (Applied & { readonly command: string; readonly version?: number })[];
 }
 
 type Costly = 'before' | 'after' | 'earlier';
@@ -142,14 +142,14 @@ const STATE_SHOWN_MAX = 400;
 /** The lines of a report that show a command, the state before it, and what it has changed. */
 export function commandLines(
   command: string,
-  before: { readonly count: number; readonly text: string },
+  before: { readonly count: number; readonly switches: number; readonly text: string },
   { kind, value, text }: Observation,
 ): string[] {
   const offset = firstDifference(before.text, text);
   const state = (snapshot: string): string => shown(snapshot, offset, STATE_SHOWN_MAX);
   const changes = changeLines(before.text, text);
   return [
-    `${before.count === 0 ? 'as the first command' : afterCommands(before)}, apply(${shown(command)}) broke it, and answered ${kind} ${shown(value)}`,
+    `${before.count === before.switches ? 'as the first command' : afterCommands(before)}, apply(${shown(command)}) broke it, and answered ${kind} ${shown(value)}`,
     `state before: ${state(before.text)}`,
     ...(changes.length === 0
       ? [`state after: ${text === before.text ? 'the same' : state(text)}`]

@@ -19,11 +19,12 @@ export function culpritLines(service: Service, holds: () => boolean): string[] {
   const replica = service.lastCall?.replica;
   if (replica === undefined) return [];
   for (const { parent, entry } of pathTo(replica.step).slice(-COMMANDS_BACK_MAX).reverse()) {
+    if (entry.kind !== 'command') break;
     const earlier = replayed(service, parent ?? service.root);
     if (!replica.showing(earlier, parent ?? service.root, holds)) continue;
     const { command: text } = entry;
     service.lastCall = { replica, after: parent ?? service.root, method: 'apply', text, entry };
-    const before = { count: parent?.count ?? 0, text: earlier.snapshot() };
+    const before = { ...(parent ?? service.root), text: earlier.snapshot() };
     return commandLines(text, before, applyProbe(entry).run(earlier));
   }
   return [];
@@ -31,7 +32,7 @@ export function culpritLines(service: Service, holds: () => boolean): string[] {
 
 /** What a new copy answers to a failed call's command, and its snapshot then. Undefined if it gives no answer. */
 export function outcomeOfCall(service: Service, { after, entry }: ServiceCall) {
-  if (entry === undefined) return undefined;
+  if (entry?.kind !== 'command') return undefined;
   try {
     const copy = replayed(service, after);
     return { ...copy.apply(entry), text: copy.snapshot() };

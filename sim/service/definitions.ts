@@ -24,9 +24,12 @@ export function whyOfMistake(
   const { rule, facts = [], why = [] } = details;
   if (service === undefined || rule === undefined || rule === 'throws' || rule === 'hangs')
     return why;
-  const isOfRestore = rule === 'loses-state' || rule === 'keeps-old-state';
-  const called = rule === 'wrong-result' ? facts[0] : service.lastCall?.method;
+  const { lastCall, code } = service;
+  const version = lastCall?.after.version ?? code.newest;
+  const isOfSwitch = rule === 'wrong-conversion' || lastCall?.entry?.kind === 'no-op';
+  const isOfRestore = ['loses-state', 'keeps-old-state', 'unreadable-snapshot'].includes(rule);
+  const called = rule === 'wrong-result' ? facts[0] : lastCall?.method;
   const name = isOfRestore ? 'restore' : called;
-  const place = name && locate(Reflect.get(service.sample, name));
+  const place = name && !isOfSwitch && locate(Reflect.get(service.sampleOf(version), name));
   return place ? [...why, `${name} is defined at ${place}`] : why;
 }

@@ -14,8 +14,15 @@ import {
   thrownMistake,
 } from './mistake.ts';
 import { callOwn, type OwnCall } from './own-calls.ts';
+import { type Code, versionIn } from './versions.ts';
 
 export type Position = Pick<Entry, 'index' | 'term'>;
+
+/** Where a snapshot belongs: after this entry, or at the start, and in this version. */
+export interface Origin {
+  readonly entry: Position | null;
+  readonly version: number;
+}
 
 const METHODS = ['apply', 'read', 'snapshot', 'restore'] as const;
 
@@ -24,25 +31,30 @@ const DAMAGED_ADVICE =
 
 export class Instance {
   machine: StateMachine;
-  private readonly create: () => StateMachine;
+  private version: number;
+  private readonly code: Code;
   /** The calls that have made the state, for `undo`. */
-  private readonly changes: (() => unknown)[] = [];
+  private changes: (() => unknown)[] = [];
   private readonly luck: Luck;
   /** The texts that the test has marked as damaged commands. */
   private readonly damaged: ReadonlySet<string>;
   /** The last command or query that this copy was given. */
   private request: string | undefined;
 
-  /** Errors: throws a `ServiceMistake` unless `create` returns a state machine. */
-  constructor(create: () => StateMachine, luck: Luck, damaged: ReadonlySet<string>) {
-    this.create = create;
+  /** Errors: throws a `ServiceMistake` unless the code makes a state machine. */
+  constructor(code: Code, luck: Luck, damaged: ReadonlySet<string>) {
+    this.code = code;
+    this.version = code.newest;
     this.luck = luck;
     this.damaged = damaged;
-    this.machine = madeBy(create, luck);
+    this.machine = this.made();
     this.mustBeAt({ index: 0, term: 0 }, 'a new machine');
   }
 
+  /** Applies a command, or a `switchEntry`. */
   apply(entry: Entry): Applied {
+    const version = versionIn(entry);
+    if (version !== undefined) return this.switchTo(version, entry);
     const call = (): string => `apply(${shown(entry.command)})`;
     this.request = entry.command;
     // The machine gets its own entry, so that it cannot change what other copies will get.
@@ -93,13 +105,43 @@ export class Instance {
     throw wrongResult('snapshot', call(), 'a string', text);
   }
 
-  restore(text: string, { index, term }: Position): void {
+  restore(text: string, { entry, version }: Origin): void {
+    const { index, term } = entry ?? { index: 0, term: 0 };
+    if (version !== this.version) this.become(version);
     const call = (): string => `restore(${shown(text)})`;
     const result = this.call<unknown>('restore', call, () =>
       this.machine.restore(text, { index, term }),
     );
     if (isThenable(result)) throw wrongResult('restore', call(), 'nothing', result);
     this.mustBeAt({ index, term }, 'restore');
+  }
+
+  private switchTo(version: number, entry: Entry): Applied {
+    if (entry.index === 0) this.become(version);
+    else this.restore(this.converted(version), { entry, version });
+    return { outcome: 'done', value: '' };
+  }
+
+  private converted(to: number): string {
+    let text = this.snapshot();
+    for (let version = this.version; version < to; version++) {
+      const [{ convert }, given] = [this.code.at(version), text];
+      const call = (): string => `convert(${shown(given)})`;
+      const result: unknown = convert ? this.call('convert', call, () => convert(given)) : given;
+      if (typeof result !== 'string') throw wrongResult('convert', call(), 'a string', result);
+      text = result;
+    }
+    return text;
+  }
+
+  private become(version: number): void {
+    this.version = version;
+    this.machine = this.made();
+    this.changes = [];
+  }
+
+  private made(): StateMachine {
+    return madeBy(this.code.at(this.version).service, this.luck);
   }
 
   private call<Result>(method: string, call: () => string, run: () => Result): Result {
@@ -124,7 +166,7 @@ export class Instance {
   }
 
   private readonly undo = (): void => {
-    this.machine = madeBy(this.create, this.luck);
+    this.machine = this.made();
     for (const change of this.changes) withLuck(this.luck, change);
   };
 

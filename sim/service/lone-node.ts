@@ -6,10 +6,14 @@ import type { Entry } from '../../core/index.ts';
 import { ORDINARY } from './luck.ts';
 import { Replica } from './replica.ts';
 import type { Service } from './service.ts';
+import { switchEntry } from './versions.ts';
 
-/** A client's request that has reached the node. */
+/**
+ * A client's request that has reached the node. The text of a `code` is the node's setting `oldCode` instead: the
+ * first call may choose any, and a later one restarts the node with a lower one.
+ */
 export interface LoneCall {
-  readonly kind: 'command' | 'damaged' | 'query';
+  readonly kind: 'command' | 'damaged' | 'query' | 'code';
   readonly client: number;
   readonly text: string;
   /** The node restarts before a call whose term is higher than that of the last one. The first term is 1. */
@@ -29,7 +33,9 @@ export class LoneNode {
   /** All calls so far, including the one that has failed. */
   readonly calls: LoneCall[] = [];
   readonly service: Service;
+  oldCode = 0;
   private copy: Copy;
+  private version: number;
   private readonly options: LoneOptions;
   private readonly log: Entry[] = [];
   private readonly sequences = new Map<number, number>();
@@ -40,6 +46,7 @@ export class LoneNode {
   constructor(service: Service, options: LoneOptions = {}) {
     this.service = service;
     this.options = options;
+    this.version = service.code.newest;
     this.copy = this.newCopy();
     // One entry opens the session.
     if (options.hasSession === true) this.index += 1;
@@ -50,11 +57,21 @@ export class LoneNode {
     return this.copy instanceof Replica ? this.copy.text.length : 0;
   }
 
+  /** Whether no command has followed a switch to a new version. */
+  get hasJustSwitched(): boolean {
+    return this.log.at(-1)?.kind === 'no-op';
+  }
+
   /** Errors: throws an `OwnCodeFailure` if a check fails. */
   make(call: LoneCall): Applied {
     const { kind, client, text } = call;
+    const last = this.calls.at(-1);
     this.calls.push(call);
-    if (call.term > this.term) this.restart(call.term);
+    const oldCode = kind === 'code' ? Number(text) : this.oldCode;
+    if (last === undefined && oldCode > 0) this.begin(oldCode);
+    else if (call.term > (last?.term ?? 1) || oldCode < this.oldCode)
+      this.restart(Math.min(oldCode, this.oldCode));
+    if (kind === 'code') return { outcome: 'done', value: '' };
     const sequence = (this.sequences.get(client) ?? 0) + 1;
     this.sequences.set(client, sequence);
     if (kind === 'query') return { outcome: 'done', value: this.copy.read(text) };
@@ -70,22 +87,40 @@ export class LoneNode {
       configuration: null,
       checksum: 0,
     };
+    return this.append(entry);
+  }
+
+  private append(entry: Entry): Applied {
     this.log.push(entry);
     return this.copy.apply(entry);
   }
 
   private newCopy(): Copy {
     const { service } = this;
-    return this.options.isUnchecked === true
-      ? service.create(ORDINARY)
-      : new Replica(service, ORDINARY);
+    if (this.options.isUnchecked === true) return service.create(ORDINARY);
+    return Object.assign(new Replica(service, ORDINARY), { oldCode: this.oldCode });
+  }
+
+  private begin(oldCode: number): void {
+    this.oldCode = oldCode;
+    this.copy = this.newCopy();
+    this.useNewestVersion(() => ({ index: 0, term: 0 }));
+  }
+
+  private useNewestVersion(position: () => Pick<Entry, 'index' | 'term'>): void {
+    const version = this.service.versionOf(this.oldCode);
+    if (version === this.version) return;
+    this.version = version;
+    this.append(switchEntry(version, position()));
   }
 
   /** A new copy applies the log again, and the new leader appends its no-op. */
-  private restart(term: number): void {
-    this.index += term - this.term;
-    this.term = term;
+  private restart(oldCode: number): void {
+    this.index += 1;
+    this.term += 1;
+    this.oldCode = oldCode;
     this.copy = this.newCopy();
     for (const entry of this.log) this.copy.apply(entry);
+    this.useNewestVersion(() => ({ index: ++this.index, term: this.term }));
   }
 }

@@ -16,7 +16,11 @@ export type ServiceRule =
   | 'keeps-old-state'
   | 'hidden-state'
   | 'changes-state'
-  | 'rejects-too-much';
+  | 'rejects-too-much'
+  | 'changed-answer'
+  | 'changed-state'
+  | 'unreadable-snapshot'
+  | 'wrong-conversion';
 
 /** What a report says besides the cause. */
 export interface MistakeDetails {
@@ -68,7 +72,11 @@ export const REJECTS_ADVICE =
   'a leader calls rejects on its own state, which may be stale, so rejects may turn down only what no later state accepts; test all other conditions in apply';
 
 /** Names a state by the number of commands that lead to it. */
-export function afterCommands({ count }: { readonly count: number }): string {
+export function afterCommands(state: {
+  readonly count: number;
+  readonly switches?: number;
+}): string {
+  const count = state.count - (state.switches ?? 0);
   if (count === 0) return 'before the first command';
   return count === 1 ? 'after 1 command' : `after ${count} commands`;
 }

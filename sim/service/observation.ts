@@ -28,7 +28,10 @@ export const SNAPSHOT_PROBE: Probe = {
 
 export function applyProbe(entry: Entry): Probe {
   return {
-    name: () => `apply(${shown(entry.command)})`,
+    name: () =>
+      entry.kind === 'command'
+        ? `apply(${shown(entry.command)})`
+        : `the switch to ${entry.command}`,
     run: (instance) => {
       const { outcome: kind, value } = instance.apply(entry);
       return { kind, value, text: instance.snapshot() };

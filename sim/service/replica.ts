@@ -2,6 +2,7 @@
 
 import type { Applied, StateMachine } from '../../core/client/index.ts';
 import type { Entry } from '../../core/index.ts';
+import { checkReadAfterSwitch } from './conversion.ts';
 import { diagnose, repeatedResult } from './diagnose.ts';
 import { changeLines } from './difference.ts';
 import type { Instance } from './instance.ts';
@@ -32,6 +33,9 @@ export interface Look {
   readonly value: string;
 }
 
+/** Between the name of its step and the user's text, a snapshot of the old code has this instead of a space. */
+const OF_OLD_CODE = '<';
+
 /** Errors: all methods throw a `ServiceMistake` if the state machine breaks its contract. */
 export class Replica {
   step: Step;
@@ -39,6 +43,11 @@ export class Replica {
   text: string;
   /** The calls that have left no step, for the shrinker. */
   looks: Look | null = null;
+  /**
+   * The node's setting `oldCode`. Above 0, the node's commands also go to the old code, and its snapshots come from
+   * there. This copy is of the new code in any case, so that each difference shows at its command.
+   */
+  oldCode = 0;
   private readonly service: Service;
   private readonly era: number;
   /** The snapshot before the last command. Undefined if this copy has not applied that command. */
@@ -85,9 +94,11 @@ export class Replica {
     const probe = applyProbe(entry);
     const seen = observe(probe, this.instance);
     if (!isSame(brief(seen), step.seen)) throw this.diagnosis(probe, seen, step.seen);
-    if (seen.kind === 'done') this.mustNotBeRejected(entry.command);
+    if (this.oldCode > 0) this.service.old?.snapshotAt(step);
+    if (step.version !== this.step.version) this.rejected = new Map();
+    else if (seen.kind === 'done') this.mustNotBeRejected(entry.command);
     this.step = step;
-    this.textBefore = this.text;
+    this.textBefore = entry.kind === 'command' ? this.text : undefined;
     this.text = seen.text;
     this.life = { earlier: this.life, step, restored: null };
     return { outcome: seen.kind === 'done' ? 'done' : 'mismatch', value: seen.value };
@@ -98,6 +109,7 @@ export class Replica {
     const probe = readProbe(query);
     const seen = this.look('read', probe);
     this.readAcrossRestore(probe, seen);
+    checkReadAfterSwitch(this.service, this.step, probe, seen);
     this.noteLook('read', query, seen.value);
     return seen.value;
   }
@@ -107,14 +119,26 @@ export class Replica {
     this.noteCall('rejects', command);
     const { kind, value } = this.look('rejects', rejectsProbe(command));
     if (kind === 'accepts') return undefined;
+    // During a deploy, a leader with either code may put the command into the log.
+    if (this.oldCode > 0 && this.service.old?.accepts(this.step, command) === true)
+      return undefined;
+    if (this.step.version < this.service.code.newest) this.service.rejectedEarlier.add(command);
     if (!this.rejected.has(command)) this.rejected.set(command, this.step);
     this.noteLook('rejects', command, value);
     return value;
   }
 
+  /** Whether any node has turned a command down with a version before the newest. */
+  wasRejectedEarlier(command: string): boolean {
+    return this.service.rejectedEarlier.has(command);
+  }
+
   /** The state as text for `restore`: the user's snapshot, and the name of its step. */
   toText(): string {
-    return `${this.step.id} ${this.text}`;
+    const old = this.oldCode > 0 ? this.service.old?.snapshotAt(this.step) : undefined;
+    return old === undefined
+      ? `${this.step.id} ${this.text}`
+      : `${this.step.id}${OF_OLD_CODE}${old}`;
   }
 
   /**
@@ -122,14 +146,18 @@ export class Replica {
    * command, so that a machine may keep its position in its snapshot.
    */
   restore(data: string): void {
-    const end = data.indexOf(' ');
-    const step = this.service.stepOf(data.slice(0, end));
-    const text = data.slice(end + 1);
-    this.instance.restore(text, step.entry ?? { index: 0, term: 0 });
+    const { service, instance } = this;
+    const end = data.search(/\W/);
+    const step = service.stepOf(data.slice(0, end));
+    const restored = data.slice(end + 1);
+    const old = data[end] === OF_OLD_CODE ? service.old : undefined;
+    if (old === undefined) instance.restore(restored, step);
+    const text = old?.restoreInto(instance, step, restored) ?? restored;
+    if (step.version !== this.step.version) this.rejected = new Map();
     this.step = step;
     this.textBefore = undefined;
     this.text = text;
-    this.life = { earlier: this.life, step, restored: text };
+    this.life = { earlier: this.life, step, restored };
     const seen = observe(SNAPSHOT_PROBE, this.instance);
     if (seen.text !== text) throw this.diagnosis(SNAPSHOT_PROBE, seen);
   }
@@ -137,6 +165,7 @@ export class Replica {
   /** The copy repeats this one's life, because a snapshot might not carry all of its state. */
   copy(): Replica {
     const copy = new Replica(this.service, this.era);
+    copy.oldCode = this.oldCode;
     copy.looks = this.looks;
     copy.textBefore = this.textBefore;
     copy.step = this.step;
@@ -152,7 +181,7 @@ export class Replica {
 
   private noteCall(method: ServiceCall['method'], text: string, entry?: Entry): void {
     this.service.lastCall = { replica: this, after: this.step, method, text, entry };
-    this.service.requests.add(text);
+    if (entry?.kind !== 'no-op') this.service.requests.add(text);
   }
 
   private noteLook(method: Look['method'], text: string, value: string): void {
@@ -165,14 +194,13 @@ export class Replica {
   /** A follower answers a query, misses a command, gets a snapshot, and is asked again. */
   private readAcrossRestore(probe: Probe, right: Observation): void {
     const { service, step, text, textBefore } = this;
-    const { parent, entry } = step;
-    if (parent === null || entry === null || textBefore === undefined || textBefore === text)
-      return;
+    const { parent } = step;
+    if (parent === null || textBefore === undefined || textBefore === text) return;
     const readBefore = (era: number): Instance => {
       const follower = service.restored(parent, textBefore, era);
       // The query may make no sense yet in the earlier state.
       observe(probe, follower);
-      follower.restore(text, entry);
+      follower.restore(text, step);
       return follower;
     };
     const seen = observe(probe, readBefore(eraOf(LEAPING, step.count)));

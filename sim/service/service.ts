@@ -9,7 +9,7 @@
 // - Each node has a copy of its own (replica.ts), which lives as long as it would in a `Host`.
 //
 // Each copy has its own time and random numbers (luck.ts). When two copies disagree,
-// diagnose.ts finds out why.
+// diagnose.ts finds out why. old-code.ts compares the copies with the code before a deploy.
 
 import type { StateMachine } from '../../core/client/index.ts';
 import type { Entry } from '../../core/index.ts';
@@ -25,10 +25,11 @@ import {
   isReachedBy,
 } from './command-checks.ts';
 import { plainStateOf } from './custom-state-machine.ts';
+import { checkConversion } from './conversion.ts';
 import { diagnose, replayed, sourceLines } from './diagnose.ts';
 import { Instance } from './instance.ts';
 import { CRAWLING, eraOf, LEAPING, Luck } from './luck.ts';
-import { ServiceMistake, shown } from './mistake.ts';
+import { messageOf, ServiceMistake, shown } from './mistake.ts';
 import {
   applyProbe,
   brief,
@@ -37,12 +38,19 @@ import {
   observe,
   SNAPSHOT_PROBE,
 } from './observation.ts';
+import { OldCode } from './old-code.ts';
 import type { Replica } from './replica.ts';
 import { type Copies, relived, type Step } from './step.ts';
+import {
+  Code,
+  type Deploy,
+  deployedOf,
+  oldCodeMax,
+  type StateMachineFactory,
+  switchEntry,
+  versionIn,
+} from './versions.ts';
 import { wrapClocksAndRandomness } from './wrapped-globals.ts';
-
-/** A function that returns a new, empty state machine, of the type that `Host` takes. */
-export type StateMachineFactory = () => StateMachine;
 
 /** A command or a query that a node has given to its copy, which was in the state `after`. */
 export interface ServiceCall {
@@ -69,8 +77,11 @@ export class Service implements Copies {
   /** All commands and queries so far, and the last call, for reports and for the shrinker. */
   readonly requests = new Set<string>();
   lastCall: ServiceCall | undefined;
-  /** One object of the user's class, for the places of its methods. */
-  readonly sample: StateMachine;
+  readonly code: Code;
+  /** Undefined if the service has no code before its present one. */
+  readonly old: OldCode | undefined;
+  /** The commands that `rejects` of a version before the newest has turned down. */
+  readonly rejectedEarlier = new Set<string>();
   /** The commands that the test has marked as damaged. The user's own checks never see those. */
   readonly damaged = new Set<string>();
   /** Whether a damaged command has changed any state so far. */
@@ -80,37 +91,59 @@ export class Service implements Copies {
   replicas = 0;
   private readonly seed: string;
   private readonly checks: CommandChecks;
-  private readonly factory: StateMachineFactory;
   private readonly made = new WeakSet<object>();
   private readonly steps = new Map<string, Step>();
   private reference: { readonly instance: Instance; readonly step: Step } | null;
 
   /** Errors: throws a `ServiceMistake` unless `factory` returns new and equal state machines. */
-  constructor(factory: StateMachineFactory, checks: CommandChecks = {}, seed = '') {
+  constructor(factory: StateMachineFactory, checks: CommandChecks & Deploy = {}, seed = '') {
     wrapClocksAndRandomness();
     this.seed = seed;
-    this.factory = factory;
+    this.code = new Code({ ...checks, service: factory });
     this.checks = checks;
     this.reached = new Map(checks.sometimes?.map(({ name }) => [name, false]));
     const instance = this.instanceOf(LEAPING);
-    this.sample = instance.machine;
     this.name = classNameOf(instance.machine);
     this.made.add(instance.machine);
     this.emptyText = instance.snapshot();
-    this.canReject = instance.machine.rejects !== undefined;
+    this.canReject = instance.machine.rejects !== undefined || checks.previous !== undefined;
     this.needsWorkload = plainStateOf(instance.machine) === undefined;
     this.isDurable = instance.machine.applied !== undefined;
     const seen = brief({ kind: 'snapshot', value: '', text: this.emptyText });
-    this.root = { id: '0', count: 0, parent: null, entry: null, seen };
+    const { newest: version } = this.code;
+    this.root = { id: '0', count: 0, switches: 0, version, parent: null, entry: null, seen };
     this.steps.set(this.root.id, this.root);
     this.reference = { instance, step: this.root };
     this.create(LEAPING);
+    const deployed = deployedOf(checks);
+    this.old = deployed && new OldCode(this, new Code(deployed), oldCodeMax(checks));
+    this.checkEarlier('previous', this.code);
+    if (checks.deployed !== undefined) this.checkEarlier('deployed', new Code(checks.deployed));
   }
 
   /** What a run that has passed must not claim. */
   get gaps(): readonly Gap[] {
     const text = 'your invariants, after a damaged command changed the state';
-    return this.isSpoiled ? [{ kind: 'unchecked', code: 'invariants/damaged-command', text }] : [];
+    const spoiled = { kind: 'unchecked', code: 'invariants/damaged-command', text } as const;
+    return [...(this.isSpoiled ? [spoiled] : []), ...(this.old?.gaps ?? [])];
+  }
+
+  /** The newest version that a node with this setting `oldCode` has. */
+  versionOf(oldCode: number): number {
+    const { old, code } = this;
+    return old === undefined || oldCode === 0 ? code.newest : old.code.newest + 1 - oldCode;
+  }
+
+  /** One object of the user's class, for the places of its methods. */
+  sampleOf(version: number): StateMachine {
+    const instance = this.instanceOf(LEAPING);
+    instance.apply(switchEntry(version, { index: 0, term: 0 }));
+    return instance.machine;
+  }
+
+  /** A copy of this code or of another, which nothing has checked. */
+  instanceOf(era: number, code = this.code): Instance {
+    return new Instance(code, new Luck(this.seed, era, this.sources), this.damaged);
   }
 
   create(era: number): Instance {
@@ -138,7 +171,7 @@ export class Service implements Copies {
 
   restored(step: Step, text: string, era: number): Instance {
     const instance = this.create(era);
-    instance.restore(text, step.entry ?? { index: 0, term: 0 });
+    instance.restore(text, step);
     return instance;
   }
 
@@ -160,15 +193,23 @@ export class Service implements Copies {
     this.reference = null;
     const instance = reference?.step === parent ? reference.instance : replayed(this, parent);
     const first = probe.run(instance);
-    const isDamaged = this.damaged.has(entry.command);
+    const isSwitch = entry.kind !== 'command';
+    const version = versionIn(entry) ?? parent.version;
+    const isDamaged = !isSwitch && this.damaged.has(entry.command);
+    const isNewest = version === this.code.newest;
     const isSpoiled = parent.isSpoiled === true || (isDamaged && first.text !== text);
     const step = {
       id,
       count: parent.count + 1,
+      switches: parent.switches + Number(isSwitch),
+      version,
       parent,
       entry,
       seen: brief(first),
-      result: isDamaged ? undefined : resultOf(entry.command, first),
+      result:
+        isDamaged || isSwitch
+          ? undefined
+          : resultOf(entry.command, first, isNewest ? undefined : version),
       isSpoiled,
     };
     this.reference = { instance, step };
@@ -178,13 +219,40 @@ export class Service implements Copies {
       throw diagnose(this, { step: parent, text, probe, seen, first: step.seen });
     this.checkRestore(parent, text, step, first.text);
     this.isSpoiled ||= isSpoiled;
-    if (!isDamaged && !isSpoiled) this.checkCommand({ ...parent, text }, entry, first, copy);
+    // The user's own checks describe the newest version.
+    if (isSwitch && !isSpoiled) checkConversion(this, parent, text, entry);
+    else if (isNewest && !isDamaged && !isSpoiled)
+      this.checkCommand({ ...parent, text }, entry, first, copy);
     this.steps.set(id, step);
     return step;
   }
 
-  private instanceOf(era: number): Instance {
-    return new Instance(this.factory, new Luck(this.seed, era, this.sources), this.damaged);
+  /** Errors: throws a `ServiceMistake` unless each version of a code makes new state machines of the right kind. */
+  private checkEarlier(option: 'previous' | 'deployed', code: Code): void {
+    let name: string = option;
+    for (
+      let version = code.newest - Number(option === 'previous');
+      version >= code.oldest;
+      version--
+    ) {
+      const own = new Code({ service: code.at(version).service });
+      const expected = 'a new state machine from each call';
+      const mistake = (observed: string) =>
+        new ServiceMistake(`in ${name}, ${observed}`, { expected, observed });
+      let machines;
+      try {
+        machines = [LEAPING, CRAWLING].map((era) => this.instanceOf(era, own).machine);
+      } catch (error) {
+        throw mistake(messageOf(error));
+      }
+      if (machines[0] === machines[1])
+        throw mistake(
+          'service returns the same object twice: create the machine inside the function',
+        );
+      if (option === 'previous' && (machines[0].applied !== undefined) !== this.isDurable)
+        throw mistake('the machine must have `applied` if its successor has, and otherwise not');
+      name += '.previous';
+    }
   }
 
   /**
@@ -239,8 +307,9 @@ export class Service implements Copies {
   }
 }
 
-function resultOf(command: string, { kind, value }: Observation) {
-  return Object.freeze({ command, outcome: kind === 'done' ? 'done' : 'mismatch', value } as const);
+function resultOf(command: string, { kind, value }: Observation, version?: number) {
+  const outcome = kind === 'done' ? 'done' : 'mismatch';
+  return Object.freeze({ command, outcome, value, ...(version && { version }) } as const);
 }
 
 function resultsUpTo(last: Step): AppliedCommand['earlier'] {

@@ -8,8 +8,11 @@ import type { Observation } from './observation.ts';
 /** The state after some commands. Steps form a tree, because forks apply different commands. */
 export interface Step {
   readonly id: string;
-  /** How many commands lead here. */
+  /** How many entries lead here, and how many of those are a `switchEntry` instead of a command. */
   readonly count: number;
+  readonly switches: number;
+  /** The version of the state machine that has this state. */
+  readonly version: number;
   /** The state before the last command, and that command. Both are null at the root. */
   readonly parent: Step | null;
   readonly entry: Entry | null;
@@ -62,7 +65,7 @@ export function eventsOf(life: Life | null): Life[] {
 export function relived(copies: Copies, events: readonly Life[], era: number): Instance {
   const instance = copies.create(era);
   for (const { step, restored } of events) {
-    if (restored !== null) instance.restore(restored, step.entry ?? { index: 0, term: 0 });
+    if (restored !== null) instance.restore(restored, step);
     else if (step.entry !== null) instance.apply(step.entry);
   }
   return instance;

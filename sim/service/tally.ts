@@ -13,6 +13,8 @@ export interface ServiceTally {
   readonly sometimes: Readonly<Record<string, number>>;
   /** How many of those commands the state machine got alone, and how many damaged ones besides. */
   readonly alone?: { readonly commands: number; readonly damaged: number } | undefined;
+  /** If the service has old code: the commands that both codes have applied, and the nodes of clusters that got the new one. */
+  readonly deploy?: { readonly commands: number; readonly upgrades: number } | undefined;
 }
 
 const OUTCOMES = ['done', 'mismatch', 'unknown'] as const;
@@ -26,7 +28,9 @@ export function serviceTallyOf(world: ServiceWorld): ServiceTally | undefined {
   const { service } = world.setup;
   if (service === undefined) return undefined;
   const answers = [...world.clients.keys()].flatMap((client) => answersOf(world, client).answers);
-  return tallyOf(answers, service.reached);
+  const { old } = service;
+  const deploy = old && { commands: old.compared, upgrades: old.upgraded.size };
+  return { ...tallyOf(answers, service.reached), ...(deploy && { deploy }) };
 }
 
 /** `reached` says for each `sometimes` whether a command has reached it. */
@@ -74,10 +78,15 @@ export function sumServiceTallies(
     commands: (one.alone?.commands ?? 0) + (other.alone?.commands ?? 0),
     damaged: (one.alone?.damaged ?? 0) + (other.alone?.damaged ?? 0),
   };
+  const deploy = (one.deploy ?? other.deploy) && {
+    commands: (one.deploy?.commands ?? 0) + (other.deploy?.commands ?? 0),
+    upgrades: (one.deploy?.upgrades ?? 0) + (other.deploy?.upgrades ?? 0),
+  };
   return {
     commands: sortedRecord(commands),
     sometimes: Object.fromEntries(sometimes),
     ...(alone && { alone }),
+    ...(deploy && { deploy }),
   };
 }
 

@@ -26,16 +26,26 @@ interface Pending {
   readonly isAwaited: boolean;
 }
 
+/** A trial that begins with the old code. */
+export interface TrialDeploy {
+  /** The node's first setting `oldCode`. */
+  readonly oldCode: number;
+  /** That of the clients until the node has the new code. */
+  readonly workload: Workload;
+}
+
 /** A call costs one step, and one more for so many characters of the state. */
 const CHARACTERS_PER_STEP = 1_000;
 const NEW_TERM_PERCENT = 10;
 const LONG_PAUSE_PERCENT = 3;
+const QUERIES_AFTER_SWITCH = 4;
 
 export class Trial {
   /** The work so far. */
   steps = 0;
   private readonly node: LoneNode;
   private readonly workload: Workload;
+  private readonly deploy: TrialDeploy | undefined;
   private readonly seed: string;
   private readonly salt: number;
   private readonly clients: readonly Client[];
@@ -49,7 +59,8 @@ export class Trial {
   private term = 1;
   private draws = 0;
 
-  constructor(node: LoneNode, workload: Workload, seed: string) {
+  constructor(node: LoneNode, workload: Workload, seed: string, deploy?: TrialDeploy) {
+    this.deploy = deploy;
     this.node = node;
     this.workload = workload;
     this.seed = seed;
@@ -75,7 +86,16 @@ export class Trial {
 
   /** Errors: throws an `OwnCodeFailure` if a check fails, or if the workload breaks its contract. */
   run(steps: number): void {
-    while (this.steps < steps) {
+    const { node, deploy, clients } = this;
+    if (deploy !== undefined) this.call('code', clients[0], `${deploy.oldCode}`);
+    // Some trials stay with the old code, so that it gets damaged commands too.
+    const stepsPerCode =
+      deploy === undefined ? Infinity : (steps * this.pick([0.2, 0.5, 0.9, 2, 2])) / deploy.oldCode;
+    for (let upgrades = 1; this.steps < steps;) {
+      if (node.oldCode > 0 && this.steps >= upgrades * stepsPerCode) {
+        upgrades += 1;
+        this.upgrade();
+      }
       const client = this.clients.reduce((one, other) => (other.actsAt < one.actsAt ? other : one));
       const due = [...this.pending].sort((one, other) => one.arrivesAt - other.arrivesAt).at(0);
       this.now = Math.min(client.actsAt, due?.arrivesAt ?? Infinity);
@@ -85,9 +105,27 @@ export class Trial {
     }
   }
 
+  private upgrade(): void {
+    const { node, clients } = this;
+    this.call('code', clients[0], `${node.oldCode - 1}`);
+    for (let count = 0; node.hasJustSwitched && count < QUERIES_AFTER_SWITCH; count++) {
+      const client = this.pick(clients);
+      const text = this.workloadOf('query').query && this.drawn('query', client);
+      if (text !== undefined) this.call('query', client, text);
+    }
+  }
+
+  /** A query right after a switch is compared with the version before, so it must be one of that time. */
+  private workloadOf(kind: keyof Workload): Workload {
+    const { node, deploy } = this;
+    const isOld = node.oldCode > 0 || (kind === 'query' && node.hasJustSwitched);
+    return isOld && deploy !== undefined ? deploy.workload : this.workload;
+  }
+
   /** Returns whether the trial can go on. */
   private request(client: Client): boolean {
-    const isQuery = this.chance(this.habits.queryPercent);
+    const isQuery =
+      this.chance(this.habits.queryPercent) && this.workloadOf('query').query !== undefined;
     const text = this.drawn(isQuery ? 'query' : 'command', client);
     if (text === undefined) return false;
     if (isQuery) {
@@ -102,7 +140,7 @@ export class Trial {
   private drawn(kind: keyof Workload, { number, answers, reads }: Client): string | undefined {
     const key = { seed: this.seed, client: number, ordinal: ++this.draws };
     try {
-      return drawKnowing(this.workload, kind, key, { now: this.now, answers, reads });
+      return drawKnowing(this.workloadOf(kind), kind, key, { now: this.now, answers, reads });
     } catch (error) {
       if (this.node.service.isSpoiled) return undefined;
       throw error;

@@ -44,6 +44,16 @@ const LIMITS = (
 const COMMAND_SIZE = { name: 'commandSizeMax', min: 9, max: 20, usual: DEFAULT, percent: 12 };
 const SWITCH: OwnSetting = { name: 'refusesUnsafeChanges', min: 0, max: 1, usual: 1, percent: 40 };
 
+/** See `oldCodeIn`. Random runs choose it only for a service that has old code. */
+const OLD_CODE: OwnSetting = {
+  name: 'oldCode',
+  min: 0,
+  max: 9,
+  usual: 0,
+  scripted: true,
+  percent: 0,
+};
+
 /** How the clients of a test behave. */
 const CLIENT_SETTINGS = {
   /** With 1, each client chooses its own number, as a plain `Client` does. */
@@ -77,6 +87,7 @@ export const HOST: Implementation = {
     clientSetting('plainClients'),
     clientSetting('formerClients'),
     clientSetting('clientRestarts'),
+    OLD_CODE,
   ],
 };
 
@@ -85,6 +96,11 @@ export function clientSettingOf(
   chosen: SettingValues | undefined,
 ): number {
   return valueOfSetting(clientSetting(name), chosen);
+}
+
+/** 0 for a service's new code, 1 for its deployed code, and one more for each version before that. */
+export function oldCodeIn(chosen: SettingValues | undefined): number {
+  return valueOfSetting(OLD_CODE, chosen);
 }
 
 export function refusesUnsafeChanges(chosen: SettingValues): boolean {

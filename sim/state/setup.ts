@@ -4,6 +4,8 @@ import type { Options } from '../../core/index.ts';
 import type { EditionName } from '../common/edition.ts';
 import type { FindingPattern } from '../common/findings/finding.ts';
 import type { LogShape } from '../node/initial-logs.ts';
+import type { HostStart } from '../node/shipped/recorded-host.ts';
+import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { Range } from '../common/latency.ts';
 import type { SettingValues } from '../common/declared/own-settings.ts';
 import type { Raft } from '../common/raft.ts';
@@ -42,6 +44,14 @@ export const DEFAULT_SETTINGS: Readonly<Settings> = {
   snapshotKeep: 0,
   hostsHelp: true,
 };
+
+/** @internal A mistake of a cluster's operator, by which tools/host tests the guards of `Host`. */
+export interface OperatorMistake {
+  /** May change what a node starts with, and its state machine. */
+  start(host: SimulatedHost, start: HostStart): HostStart;
+  /** Whether the mistake explains that a node stops or does not start with these words. The node is then down. */
+  explains(host: SimulatedHost, said: string): boolean;
+}
 
 /** The parameters of a new world. */
 export interface WorldSetup {
@@ -124,6 +134,8 @@ export interface WorldSetup {
   readonly service?: Service;
   /** @internal The nodes run `Host`, with its client library and its file store. */
   readonly usesHost?: boolean;
+  /** @internal */
+  readonly mistake?: OperatorMistake | undefined;
   /** @internal Draws the requests of random runs and busy clients. */
   readonly workload?: Workload;
 }

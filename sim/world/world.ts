@@ -13,6 +13,7 @@ import {
   Output,
 } from '../../core/index.ts';
 import { checkOutputLength, eventsAllowed } from '../host/bounds.ts';
+import { ServiceMistake } from '../service/mistake.ts';
 import { callNode } from '../host/call.ts';
 import { appliedCommandsListener } from '../checks/facts/clients/service-history.ts';
 import type { CheckedWorld } from '../checks/checked-world.ts';
@@ -235,7 +236,10 @@ export class World implements HostWorld {
         for (const host of this.nodes) startNode(this, host);
       });
     } catch (error) {
-      const isExpected = error instanceof ImplementationFailure || error instanceof Unsupported;
+      const isExpected =
+        error instanceof ImplementationFailure ||
+        error instanceof Unsupported ||
+        error instanceof ServiceMistake;
       if (!(isExpected || (IS_PLANTED && error instanceof Error))) throw error;
       own(this).startFailure = error;
     }

@@ -70,9 +70,12 @@ describe('a lone node', () => {
     expect(new Set(drawn.map(({ kind }) => kind)).size).toBe(3);
     expect(drawn.at(-1)?.term).toBeGreaterThan(1);
     const calls = hasSession ? drawn.map((call) => ({ ...call, client: 1 })) : drawn;
-    const text = ['edition 3.0', 'plan', loneClusterLine(hasSession), ...loneCallLines(calls)].join(
-      '\n',
-    );
+    const text = [
+      'edition 3.0',
+      'plan',
+      loneClusterLine(hasSession, calls),
+      ...loneCallLines(calls),
+    ].join('\n');
     const alone = entriesOf((service) => {
       const node = new LoneNode(new Service(service), { hasSession });
       for (const call of calls) node.make(call);

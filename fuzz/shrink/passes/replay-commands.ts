@@ -99,6 +99,6 @@ function* reduced(
 }
 
 function draftOf(draft: ShrinkDraft, { exchanges, hasSession }: Conversation): ShrinkDraft {
-  const cluster = draft.language(loneClusterLine(hasSession)) as ShrinkDraft['cluster'];
+  const cluster = draft.language(loneClusterLine(hasSession, exchanges)) as ShrinkDraft['cluster'];
   return withLines({ ...draft, cluster, convergence: true }, loneCallLines(exchanges));
 }

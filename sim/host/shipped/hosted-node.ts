@@ -268,6 +268,15 @@ export class HostedNode implements Surroundings, ShippedHost {
     this.events.push(event);
   }
 
+  calling(version: number): void {
+    const step = this.host.machine.replica?.step;
+    // The empty state stands for that of every version.
+    if (step === undefined || step.parent === null || step.version === version) return;
+    throw new Error(
+      `it calls version ${version} of the state machine, but version ${step.version} has the state`,
+    );
+  }
+
   apply(entry: Entry): Applied {
     this.position = { index: entry.index, term: entry.term };
     return this.host.machine.applyCommand(this.named(entry));
@@ -288,10 +297,12 @@ export class HostedNode implements Surroundings, ShippedHost {
     return machine.toText() + ' '.repeat(snapshotPadding === 0 ? 0 : snapshotPadding + id);
   }
 
-  restore(data: string, position: Position): void {
+  restore(data: string, position: Position, conversions: number): void {
     const { world, host } = this;
     this.position = position;
     host.replaceMachine(StateMachine.ofText(data, world.setup.service, host.machine));
+    const version = host.machine.replica?.step.version ?? 1;
+    if (conversions > 0) host.machine.switchTo(version + conversions, position);
   }
 
   applying(entry: Entry): void {
@@ -303,6 +314,10 @@ export class HostedNode implements Surroundings, ShippedHost {
   applied(entry: Entry, result: unknown): void {
     const { world, host } = this;
     const { machine } = host;
+    const { version } = this.recorded;
+    // The first entry says with which version the log begins.
+    if (entry.index === 1 && version < (machine.replica?.step.version ?? 1))
+      machine.switchTo(version, { index: 0, term: 0 });
     this.installed();
     const { outcome } = Object(result) as Partial<Applied>;
     const isAnswer = outcome === 'done' || outcome === 'mismatch';

@@ -12,6 +12,7 @@ import { StateMachine } from '../../node/state-machine.ts';
 import type { Draw } from '../../node/shipped/files.ts';
 import { HostedNode } from './hosted-node.ts';
 import { NodeFolder } from '../../node/shipped/node-folder.ts';
+import { giveCode } from './code.ts';
 import { chosenLimits } from '../../state/host-settings.ts';
 import type { ShippedHost } from '../../node/shipped/shipped-host.ts';
 import type { HostWorld } from '../host-world.ts';
@@ -25,9 +26,12 @@ export function startShippedHost(world: HostWorld, host: SimulatedHost): HostedN
   const folder = disk.inspect().ok ? own : own.damaged(disk.hasLost, drawsAtStart(world, host));
   const stored = hasSeparateMachineStore(world) ? storedMachineOf(world, host) : undefined;
   host.replaceMachine(stored?.machine.copy() ?? new StateMachine(undefined, setup.service));
+  const { version, oldestVersion } = giveCode(world, host);
   try {
-    const shipped = new HostedNode(world, host, {
+    const start = {
+      oldestVersion,
       settings: {
+        version,
         ...chosenLimits(host.life.ownSettings, setup),
         id: host.id,
         founders: initialConfiguration.voters,
@@ -36,7 +40,8 @@ export function startShippedHost(world: HostWorld, host: SimulatedHost): HostedN
       },
       records: folder.open(),
       applied: stored && { index: stored.machine.lastApplied, term: stored.term },
-    });
+    };
+    const shipped = new HostedNode(world, host, setup.mistake?.start(host, start) ?? start);
     disk.storeFolder(folder);
     return shipped;
   } catch (error) {

@@ -8,7 +8,13 @@
 // This is the only file that uses private members of `Host`. Brackets mark them, as in `host['node']`.
 
 import type { Answer, Applied } from '../../../core/client/index.ts';
-import { Host, type HostSettings, type StoredRecord } from '../../../core/host/index.ts';
+import {
+  Host,
+  type HostSettings,
+  type PreviousVersion,
+  type StateMachine,
+  type StoredRecord,
+} from '../../../core/host/index.ts';
 import type {
   CoreEvent,
   Entry,
@@ -32,11 +38,14 @@ export interface Surroundings {
   reply(request: ClientRequest, answer: Answer | null): void;
   write(record: StoredRecord): void;
   note(event: CoreEvent): void;
+  /** Before each call of the state machine: the version that the host calls. */
+  calling(version: number): void;
   apply(entry: Entry): Applied;
   read(query: string): string;
   rejects(command: string): string | undefined;
   snapshot(): string;
-  restore(data: string, position: Position): void;
+  /** `conversions` is the number of times that the host has passed `data` through `convert`. */
+  restore(data: string, position: Position, conversions: number): void;
   /** Around each entry, also one that the state machine does not get. */
   applying(entry: Entry): void;
   applied(entry: Entry, result: unknown): void;
@@ -44,14 +53,21 @@ export interface Surroundings {
 }
 
 export interface HostStart {
-  readonly settings: Omit<HostSettings, 'machine' | 'store' | 'bus' | 'random'>;
+  readonly settings: Omit<HostSettings, 'machine' | 'previous' | 'store' | 'bus' | 'random'>;
+  /** The oldest version of the state machine that the node has. The newest is in `settings`. */
+  readonly oldestVersion: number;
   readonly records: readonly StoredRecord[];
   /** Only for a durable state machine. */
   readonly applied: Position | undefined;
+  /** Stands for an edit of the state machine's `apply`. */
+  readonly edit?: (apply: () => Applied) => Applied;
 }
 
 /** It must depend only on its arguments, and on values that never change. */
 type Input<Result = unknown> = (self: RecordedHost) => Result;
+
+/** Each `convert` only puts this before a snapshot. The user's function runs when that is restored. */
+const CONVERTED = '>';
 
 const NOTHING = (): void => undefined;
 
@@ -95,6 +111,14 @@ export class RecordedHost {
     return this.host['applier'].position.index;
   }
 
+  get hasReplayed(): boolean {
+    return this.host['hasReplayed'];
+  }
+
+  get version(): number {
+    return this.host['applier'].versions.current;
+  }
+
   get requestTicks(): number {
     return this.host['settings'].requestTicks;
   }
@@ -119,6 +143,15 @@ export class RecordedHost {
 
   /** `packet` is how the network has carried the message. */
   receive(message: Message, packet: Message): void {
+    try {
+      this.deliver(message, packet);
+    } catch (error) {
+      // A host may stop by its own decision before the core gets the message. `finish` throws that again.
+      if (!this.isStopped || (error as Error).constructor !== Error) throw error;
+    }
+  }
+
+  private deliver(message: Message, packet: Message): void {
     this.give((self) => {
       const onResponse = message.kind.endsWith('-response') && self.unanswered.get(message.id);
       if (!onResponse)
@@ -143,6 +176,10 @@ export class RecordedHost {
 
   written(error?: unknown): void {
     this.give((self) => self.onWritten(error));
+  }
+
+  replay(): void {
+    this.give(({ host }) => host['replay']());
   }
 
   stepDown(): void {
@@ -191,21 +228,15 @@ export class RecordedHost {
   }
 
   private settings(): HostSettings {
-    const { settings, records, applied } = this.start;
+    const { settings, records } = this.start;
+    const { version = 1 } = settings;
     return {
       ...settings,
       random: () => this.ask((outside) => outside.random()),
       clock: () => this.ask((outside) => outside.clock()),
       onEvent: (event) => this.outside?.note(event),
       onError: (error) => this.errors.push(error),
-      machine: {
-        apply: (entry) => this.ask((outside) => outside.apply(entry)),
-        read: (query) => this.ask((outside) => outside.read(query)),
-        rejects: (command) => this.ask((outside) => outside.rejects(command)),
-        snapshot: () => this.ask((outside) => outside.snapshot()),
-        restore: (data, position) => this.outside?.restore(data, position),
-        ...(applied && { applied }),
-      },
+      ...this.machinesUpTo(version),
       store: {
         read: () => records,
         write: (record, done) => {
@@ -222,6 +253,31 @@ export class RecordedHost {
         cancel: (id) => this.unanswered.delete(id),
       },
     };
+  }
+
+  private machinesUpTo(version: number): Pick<PreviousVersion, 'machine' | 'previous'> {
+    const { applied, oldestVersion, edit = (apply) => apply() } = this.start;
+    const call = <Result>(method: (outside: Surroundings) => Result): Result =>
+      this.ask((outside) => {
+        outside.calling(version);
+        return method(outside);
+      });
+    const machine: StateMachine = {
+      apply: (entry) => call((outside) => edit(() => outside.apply(entry))),
+      read: (query) => call((outside) => outside.read(query)),
+      rejects: (command) => call((outside) => outside.rejects(command)),
+      snapshot: () => call((outside) => outside.snapshot()),
+      restore: (data, position) => {
+        let conversions = 0;
+        while (data[conversions] === CONVERTED) conversions += 1;
+        this.outside?.restore(data.slice(conversions), position, conversions);
+        this.outside?.calling(version);
+      },
+      ...(applied && { applied }),
+    };
+    if (version === oldestVersion) return { machine };
+    const convert = (data: string): string => `${CONVERTED}${data}`;
+    return { machine, previous: { ...this.machinesUpTo(version - 1), convert } };
   }
 
   /** Makes each call of the host end after its first half. Returns the second. */

@@ -299,6 +299,7 @@ const FuzzTotalsSchema = strictObjectSchema({
       ),
       sometimes: CountsByNameSchema,
       alone: optional(strictObjectSchema({ commands: CountSchema, damaged: CountSchema })),
+      deploy: optional(strictObjectSchema({ commands: CountSchema, upgrades: CountSchema })),
     }),
   ),
   /** Present if a library applied a write in any run. */

@@ -133,7 +133,9 @@ class ServiceModel implements LogModel<Answer> {
     if (ask.kind === 'read') return this.replica.read(ask.query) === outcome.value;
     // The text of a rejection may change. That the command never takes effect, `Replica` checks.
     if (ask.kind !== 'command' || outcome.status === 'ok') return false;
-    return this.replica.rejects(commandText(ask.command)) !== undefined;
+    const command = commandText(ask.command);
+    // A deposed leader may not know yet that the cluster has switched to another version.
+    return this.replica.rejects(command) !== undefined || this.replica.wasRejectedEarlier(command);
   }
 
   /** What the copy says instead of an answer, as a clause. */

@@ -65,6 +65,11 @@ export function serviceLines(
       : [
           `the state machine alone got ${grouped(service.alone.commands)} of these commands, and ${counted(service.alone.damaged, 'damaged one')}`,
         ]),
+    ...(service.deploy === undefined
+      ? []
+      : [
+          `the new code replayed ${counted(service.deploy.commands, 'command')} of the old code, and clusters upgraded ${counted(service.deploy.upgrades, 'node')}`,
+        ]),
     ...serviceHints(totals, missed).map((hint) => style.remark(`hint: ${printable(hint)}`)),
   ];
   return lines.length > 0 ? [...lines, ''] : [];
