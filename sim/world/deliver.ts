@@ -149,6 +149,13 @@ function stepWithPacket(
   const { before, on, out } = world;
   const { kind, from } = packet;
   if (kind !== 'client-request' && world.hooks.onArrival?.(packet) === true) return;
+  const recorded = host.shipped?.recorded;
+  // A `Host` replays its log in its first call, which must not look like obedience to a deposed leader.
+  const isOfLeader = kind === 'append-request' || kind === 'snapshot-request';
+  if (recorded?.hasReplayed === false && isOfLeader && packet.term < core.currentTerm) {
+    world.call(host, core, () => recorded.replay());
+    if (host.core !== core || world.halted) return;
+  }
   const isAnswer = kind === 'append-response' || kind === 'snapshot-response';
   const peer = isAnswer ? from : -1;
   if (isAnswer || kind === 'vote-response') host.transport.noteAnswer(from, world.now);

@@ -134,6 +134,11 @@ it('a leader whose durable machine waits for its disk steps down, and says why',
   expect(runOf(lines).scope.world.node(0).diagnostics.steppedDown?.reason).toBe('stalled-disk');
 });
 
+it('the replay of its log is not what a restarted node does for a deposed leader', () => {
+  const lines = `cluster of 3; ${FIRST}; hold append-request from 0 to 2; tick 3; crash 0; elect 1; tick 9; crash 2; restart 2; deliver all append-request from 0 to 2`;
+  expect(runOf(lines).result().failure?.message).toBeUndefined();
+});
+
 it('a command that takes effect after its final refusal fails the run', () => {
   const { world } = runOf(`cluster of 3; ${FIRST}; no convergence`).scope;
   const [record] = world.history.records;
