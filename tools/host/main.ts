@@ -1,4 +1,4 @@
-// `npm run host`: `Host` must pass the suite, the tests under load, and random runs of a service.
+// `npm run host`: `Host` must pass the suite, the tests under load, an operator's mistakes, and random runs of a service.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
@@ -6,10 +6,12 @@ import { parseFile, type TestResult, TestRun } from '../../dsl/index.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
 import { grouped } from '../../sim/index.ts';
 import { suiteTests } from '../designs/suite.ts';
+import { MISTAKES } from './mistakes.ts';
 import { problemOf, runOnHost, runUnderLoad, serviceRun } from './trials.ts';
 
 const ENGINE = { createRandomPort, parseFile, RandomRun, TestRun };
 const LOAD_SEEDS = ['1', '2', '3'];
+const MISTAKE_RUNS = 200;
 const OUT = 'whitewater-out/host';
 
 /** The files of the suite that expect what only the simulated host and its disk do. */
@@ -33,6 +35,7 @@ const { runs, first, suite } = new Command('npm run host --')
 if (suite) {
   summarize('tests of the suite', suiteResults());
   summarize('tests under load', loadResults());
+  makeMistakes();
 }
 summarize('random runs', randomResults());
 const { user, system } = process.cpuUsage();
@@ -48,6 +51,18 @@ function* suiteResults(): Iterable<TestResult> {
 function* loadResults(): Iterable<TestResult> {
   for (const seed of LOAD_SEEDS)
     for (const result of runUnderLoad(ENGINE, seed)) yield judged(result, seed);
+}
+
+function makeMistakes(): void {
+  for (const [name, Mistake] of Object.entries(MISTAKES)) {
+    let met = 0;
+    for (let seed = 0; seed < MISTAKE_RUNS; seed++) {
+      const { problem, guards } = new Mistake(`${seed}`).outcome();
+      if (problem !== undefined) fail(`${name}, seed ${seed}: ${problem}`);
+      else if (guards.length > 0) met += 1;
+    }
+    console.log(`${met} of ${MISTAKE_RUNS} runs with ${name} met a guard, and passed`);
+  }
 }
 
 function judged(result: TestResult, seed: string): TestResult {
