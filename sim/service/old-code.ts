@@ -35,7 +35,7 @@ type NewCode = Copies & {
 const ONE_WAY: Gap = {
   kind: 'unchecked',
   code: 'deploy/new-snapshot-on-old-node',
-  text: 'old nodes that get a new snapshot, which the deployed code does not restore to the same state: upgrade the leader last',
+  text: 'old nodes that get a new snapshot, which the deployed code does not restore to the same state; deploy a restore that reads the new format first',
 };
 
 export class OldCode {

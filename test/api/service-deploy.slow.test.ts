@@ -397,7 +397,7 @@ it('a pass says if the deployed code cannot read the new snapshots', () => {
 it('an invariant of the cluster sees only the newest version', () => {
   const seen = new Set<string>();
   const check = ({ nodes }: ClusterView<Locks>) =>
-    void nodes.map((node) => seen.add(`${node.machineState?.constructor.name}`));
+    void nodes.map((node) => seen.add(String(node.machineState?.constructor.name)));
   const lines =
     'cluster of 1 with setting oldCode 1\nelect 0\ntick 5\nclient 1 sends "acquire a ann"\ntick 5';
   runScenario(lines, { ...second(OtherAnswer), invariants: [{ name: 'looks', check }] });

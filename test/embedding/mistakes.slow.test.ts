@@ -4,6 +4,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Agreement } from '../../core/host/agreement.ts';
 import { Identity } from '../../core/host/identity.ts';
 import { Probes } from '../../core/host/probes.ts';
+import { StateAgreement } from '../../core/host/state-agreement.ts';
 import { Versions } from '../../core/host/versions.ts';
 import { MISTAKES } from '../../tools/host/mistakes.ts';
 import { sweep } from '../setup/sweep.ts';
@@ -26,8 +27,16 @@ const CASES = {
     harm: /^endless-exchange/,
   },
   'an undeclared change of apply': {
-    guards: ['than a majority', 'than before its restart'],
-    remove: () => vi.spyOn(Agreement.prototype, 'compare').mockReturnValue(),
+    guards: [
+      'answers than a majority',
+      'answers than before its restart',
+      'state than a majority',
+      'state than before its restart',
+    ],
+    remove: () =>
+      [Agreement, StateAgreement].map(({ prototype }) =>
+        vi.spyOn(prototype, 'compare').mockReturnValue(),
+      ),
     harm: /has an item twice/,
   },
 } satisfies Record<keyof typeof MISTAKES, unknown>;

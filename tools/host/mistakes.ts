@@ -3,8 +3,7 @@
 // list once.
 
 import { parseFile, type RandomPort, type RandomStream, TestRun } from '../../dsl/index.ts';
-import { streamsOf } from '../../fuzz/generate/dice.ts';
-import { createRandomPort } from '../../fuzz/index.ts';
+import { createRandomPort, streamsOf } from '../../fuzz/index.ts';
 import {
   commandAsk,
   faults,
@@ -274,16 +273,17 @@ class RestoredFollower extends Trial {
   }
 }
 
-/** One node is deployed with an `apply` that appends each item twice, and says so in its answer. */
+/** One node is deployed with an `apply` that appends each item twice. Its answers may show that. */
 class ChangedApply extends Trial {
-  protected override readonly refusals = /than before its restart|than a majority/;
+  protected override readonly refusals = /(answers|state) than (before its restart|a majority)/;
   /** The node differs from the others until it has stopped. */
   protected override readonly disabled = ['state-machine-safety', 'snapshot-integrity'] as const;
+  private readonly value = this.dice.pick(['', 'twice']);
   private changed: number | undefined;
 
   override start({ id }: SimulatedHost, start: Start): Start {
     if (id !== this.changed) return start;
-    return { ...start, edit: (apply) => ({ ...(apply(), apply()), value: 'twice' }) };
+    return { ...start, edit: (apply) => ({ ...(apply(), apply()), value: this.value }) };
   }
 
   override explains(host: SimulatedHost, said: string): boolean {
@@ -327,7 +327,8 @@ function faultsOnly(): RandomPort {
   const cut = (inner: RandomStream): RandomStream => ({
     next(world) {
       const next = inner.next(world);
-      return next !== 'busy' && next?.action.kind === 'check' ? null : next;
+      const kind = next === 'busy' ? undefined : next?.action.kind;
+      return kind === 'check' || kind === 'compact' ? null : next;
     },
     copy: () => cut(inner.copy()),
   });
