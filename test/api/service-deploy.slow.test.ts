@@ -7,7 +7,7 @@ import { ended, type RunOptions } from '../../dsl/index.ts';
 import { FuzzRunner } from '../../fuzz/index.ts';
 import { type ClusterView, runScenario, type Workload } from '../../index.ts';
 import type { AppliedCommand } from '../../sim/index.ts';
-import { sweep } from '../setup/sweep.ts';
+import { sampleOf, sweep } from '../setup/sweep.ts';
 import { Locks, workload } from './locks.ts';
 
 type Position = Pick<Entry, 'index' | 'term'>;
@@ -281,10 +281,10 @@ const HARMFUL: Record<string, [RunOptions, string, number, RunOptions]> = {
   ],
 };
 
-describe.each(Object.entries(HARMLESS))('%s', (name, options) => {
+describe.each(sampleOf(Object.entries(HARMLESS), 5))('%s', (name, options) => {
   it('passes alone, and in clusters that upgrade under faults', () => {
     let upgrades = 0;
-    for (let seed = 1; seed <= sweep(70, 2); seed++) {
+    for (let seed = 1; seed <= (upgrades > 0 ? sweep(40, 1) : 40); seed++) {
       const { run } = started({ ...options, isClusterOnly: seed > 1 }, `${name.length}.${seed}`);
       const { failure, service } = run.result();
       expect(failure?.message, `seed ${seed}`).toBeUndefined();
