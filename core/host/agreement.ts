@@ -2,6 +2,7 @@
 // node's answers, and the last sum that a quorum is known to share.
 
 import {
+  type Configuration,
   type LogIndex,
   membersOf,
   type Node,
@@ -52,6 +53,8 @@ export class Agreement {
   private readonly told = new Set<NodeId>();
   /** What turns this node's sums into those that begin at an earlier index. */
   private shift: { of: AnswerSums; since: LogIndex; by: number };
+  /** That of the last count. A busy leader gets many requests between two reports. */
+  private counted: Configuration | undefined;
   private ticks = 0;
 
   constructor(node: Node, applier: Applier, contacts: Contacts, warn: (text: string) => void) {
@@ -117,13 +120,16 @@ export class Agreement {
   compare(): void {
     const { node, matched, waiting } = this;
     const { index } = this.applier.position;
+    let hasNews = matched[node.id] !== index;
     for (const [peer, report] of waiting) {
       if (report[1] > index) continue;
+      hasNews = true;
       waiting.delete(peer);
       this.compareWith(peer, report);
     }
-    if (index === this.agreed) return;
     matched[node.id] = index;
+    if (!hasNews && node.configuration === this.counted) return;
+    this.counted = node.configuration;
     this.agreed = Math.max(this.agreed, Math.min(index, quorumIndex(node.configuration, matched)));
   }
 
