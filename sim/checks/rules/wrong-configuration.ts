@@ -32,7 +32,7 @@ export const wrongConfiguration = rule({
       const due = describe(node.configuration);
       check.fail(id, {
         headline: `Wrong configuration: ${uses}`,
-        facts: [after],
+        facts: reported.voters.length === 0 ? [after, 'no-voters'] : [after],
         about: { nodes: [id] },
         message: `${uses}, but must use the ${due}`,
         expected: `the ${due}, ${sourceOf(node, isApplied)}`,

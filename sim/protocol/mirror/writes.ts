@@ -133,7 +133,8 @@ function truncateFrom(node: MirroredNode, asked: LogIndex, out: Output): void {
   const index = Math.max(asked, covered + 1);
   if (index > node.log.lastIndex) return;
   node.log.truncateFrom(index);
-  node.mirror.uncheckedStep = 'truncation';
+  // A library may empty its log as a part of installing a snapshot.
+  if (node.mirror.uncheckedStep !== 'installed-snapshot') node.mirror.uncheckedStep = 'truncation';
   node.stableIndex = Math.min(node.stableIndex, index - 1);
   out.logChangedFrom(index);
   if (adoptsConfigurationOnAppend(node)) rollBackMembers(node, index, out);
