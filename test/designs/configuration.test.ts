@@ -63,6 +63,20 @@ slow.test.each(BUGS)('a Raft that %s fails at that step', async (_, edit, lines,
   expect(traceOf(result)).not.toContain('goes back');
 });
 
+test.each([
+  [[0, 1, 2], undefined],
+  [[0, 1], 'wrong-configuration'],
+])('a joining node whose log has no configuration reports the voters %j', (voters, rule) => {
+  const knowing = answering(({ status }) => {
+    if (status?.members?.voters.length === 0) Object.assign(status, { members: { voters } });
+  });
+  const result = judge(
+    () => knowing(createDesign('empty-joiners')),
+    `${LED}; add 3; tick until 3 in 3.config`,
+  );
+  expect(result.failure?.finding?.rule ?? result.verdict).toBe(rule ?? 'passed');
+});
+
 describe.each([
   ['truncation', TRUNCATED, 'check 0.config is {0 1 2}'],
   ['truncation', TRUNCATED, 'check event configuration-rolled-back'],

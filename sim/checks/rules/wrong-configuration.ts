@@ -27,6 +27,9 @@ export const wrongConfiguration = rule({
   on: {
     configurationReported(check, { id, name }, node, { reported, after }) {
       if (haveSameMembers(reported, node.configuration)) return;
+      // A node that joins may have received the founders' configuration, as an entry before the first of ours.
+      const first = node.configurationIndex === 0 && check.world.checker.configurationAt(0);
+      if (first && haveSameMembers(reported, first.configuration)) return;
       const isApplied = check.world.raft.about.membersCountOn === 'apply';
       const uses = `${name} uses the ${describe(reported)} ${STEP_TEXTS[after]}`;
       const due = describe(node.configuration);
