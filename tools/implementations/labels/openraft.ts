@@ -70,4 +70,9 @@ export const OPENRAFT: Labels = {
     status: 'unreported',
     exempt: ['by design', 'The membership changes of the thesis have this stall too.'],
   },
+  'A node never catches up if the leader purges during each transfer': {
+    found: 'fuzz',
+    status: 'reported',
+    exempt: ['by design', 'The host must choose `max_in_snapshot_log_to_keep` to fit its load.'],
+  },
 };
