@@ -47,7 +47,8 @@ export async function loadService(project: Project, module: string, current: str
     );
   }
   for (const name of EXPORTS.filter((one) => !(one in exported))) {
-    const typo = nearest(name, Object.keys(exported), 2);
+    // `session` is no typo of `version`.
+    const typo = nearest(name, Object.keys(exported), name === 'version' ? 1 : 2);
     if (name === 'service' || (typo !== undefined && /^[a-z]/.test(typo))) {
       const hint = typo === undefined ? GUIDE_HINT : `rename its export \`${typo}\``;
       throw new UsageError(`${shown} does not export \`${name}\``, hint);

@@ -333,14 +333,15 @@ describe('Host', () => {
     expect(failureOf(lines, { ...of(BansBob), version: 2 })).toBeUndefined();
   });
 
-  it.each([0, 1, 2, 3, 4])(
-    'may switch while a node that it removes has the old code, %i',
-    (ticks) => {
-      const start = `plan; cluster of 3 with setting oldCode 1; elect 0; tick 5; ${upgrade(1, 0)}; ${upgrade(0, 0)}; elect 0; tick 5`;
-      const lines = `${start}; set disk.latency to ${ticks}; remove 2; tick 30; client 1 sends "acquire a ann"; tick 40; check client 1 got "fence 1"`;
-      expect(failureOf(lines, second(OtherAnswer))).toBeUndefined();
-    },
-  );
+  it('may switch while it removes a node with the old code, which then stops', () => {
+    const start = `plan; cluster of 3 with setting oldCode 1, joint off; elect 0; tick 5; ${upgrade(1, 0)}; ${upgrade(0, 0)}; elect 0; tick 5`;
+    const text = `${start}; set network.latency to 1..3; remove 2; tick 30`.replaceAll('; ', '\n');
+    const results = [1, 2, 3, 4, 5, 6].map(
+      (seed) => runScenario(text, { ...second(OtherAnswer), seed, trace: true }).tests[0],
+    );
+    expect(results.filter(({ verdict }) => verdict !== 'passed')).toEqual([]);
+    expect(JSON.stringify(results.map(({ trace }) => trace))).toContain('the cluster has switched');
+  });
 
   it('switches twice under one leader', () => {
     const leader = `cluster of 2 with setting oldCode 2; elect 0; tick 5; ${upgrade(0, 0)}; elect 0`;
