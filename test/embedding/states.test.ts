@@ -11,8 +11,8 @@ import { command, copyOf } from './hosts.ts';
 type Row = [key: string, count: number];
 
 interface Format {
-  write(rows: Row[]): string;
-  read(text: string): Row[];
+  readonly write: (rows: Row[]) => string;
+  readonly read: (text: string) => Row[];
 }
 
 const PLAIN: Format = { write: JSON.stringify, read: (text) => JSON.parse(text) as Row[] };
@@ -28,7 +28,7 @@ function tally(format = PLAIN, keyOf = (key: string) => key) {
       else row[1] += 1;
       return { outcome: 'done', value: '' };
     },
-    read: () => JSON.stringify(machine.rows.toSorted()),
+    read: () => JSON.stringify(machine.rows.toSorted(([a], [b]) => a.localeCompare(b))),
     snapshot: () => format.write(machine.rows),
     restore(text) {
       machine.restores += 1;
@@ -235,7 +235,7 @@ it('a large state is sampled seldom', () => {
 });
 
 describe('the digest of a state', () => {
-  it('is the same in any order, and in any parts', () => {
+  it('is the same in any order, and in any parts', async () => {
     const reversed = (value: unknown): unknown => {
       if (Array.isArray(value)) return value.map(reversed).reverse();
       if (typeof value !== 'object' || value === null) return value;
@@ -254,7 +254,7 @@ describe('the digest of a state', () => {
       expect(digest).toBe(stateDigestOf(text));
       expect(stateDigestOf(JSON.stringify([other]))).toBe(stateDigestOf(JSON.stringify([text])));
     });
-    fc.assert(property, { seed: 1, numRuns: sweep(20_000, 200) });
+    await fc.assert(property, { seed: 1, numRuns: sweep(20_000, 200) });
   });
 
   it.each([
