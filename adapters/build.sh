@@ -5,6 +5,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")"
 
 programs=(coaty-1.0.0 etcd-{3.5.4,3.6.0,3.7.0} hashicorp-1.8.0 jraft-1.4.1 kraft-4.4.0 libraft-0.15.0 microraft-0.9
   openraft-{0.9.26,0.10.0-alpha.37} pysyncobj-0.3.17 raft-rs-0.7.0 ratis-3.2.2)
+# Whole servers take minutes to build, so they are built only by name.
+servers=(etcd-server-{3.5.2,3.7.5})
 
 usage() {
   cat <<'END'
@@ -18,9 +20,8 @@ you have, and says which it leaves out. A failed build ends it with status 1, af
   --all       stop at the first missing tool or failed build
   -h, --help  print this help
 
-Adapters:
 END
-  printf '  %s\n' "${programs[@]}"
+  printf '%s\n' 'Servers, which are built only by name:' "${servers[@]/#/  }" '' 'Adapters:' "${programs[@]/#/  }"
 }
 
 # Whether a missing tool or a failed build stops the script.
@@ -33,7 +34,7 @@ for word; do
   strict=true
   [[ $word != --all ]] || continue
   before=$chosen
-  for program in "${programs[@]}"; do
+  for program in "${programs[@]}" "${servers[@]}"; do
     [[ $word != "$program" && $word != "${program%%-[0-9]*}" ]] || chosen+=" $program"
   done
   [[ $chosen == "$before" ]] || continue
@@ -91,6 +92,13 @@ build_go() {
   # A Go that the kit does not know must not stop the other adapters.
   go run -C hashicorp -trimpath whitewater/goroutines/simgo build -trimpath -o ../bin/hashicorp-1.8.0 ||
     { echo 'left out: hashicorp/raft' >&2 && ! $strict; }
+}
+
+build_servers() {
+  wants etcd-server && has_go 'the etcd server' || return 0
+  local simgo=(go run -C etcd-server -trimpath whitewater/goroutines/simgo build -trimpath)
+  ! wants etcd-server-3.7.5 || "${simgo[@]}" -o ../bin/etcd-server-3.7.5
+  ! wants etcd-server-3.5.2 || "${simgo[@]}" -modfile 3.5.2.mod -tags simgo,v3.5.2 -o ../bin/etcd-server-3.5.2
 }
 
 build_rust() {
@@ -155,7 +163,7 @@ build_c() {
 failed=0
 # Bash ignores -e in a command whose status is tested, so the status is read afterwards.
 set +e
-for language in go rust java javascript python c; do
+for language in go servers rust java javascript python c; do
   (
     set -e
     "build_$language"

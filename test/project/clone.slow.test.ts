@@ -117,6 +117,7 @@ describe.skipIf(IS_WINDOWS)('`npm run adapters` (needs bash)', () => {
   test.each([
     [['etcd'], ['etcd-3.7.0', 'etcd-3.5.4', 'etcd-3.6.0']],
     [['etcd-3.6.0'], ['etcd-3.6.0']],
+    [['etcd-server'], ['etcd-server-3.7.5', 'etcd-server-3.5.2']],
     [
       ['coaty', 'hashicorp'],
       ['hashicorp-1.8.0', 'coaty-1.0.0'],

@@ -1,0 +1,118 @@
+//go:build simgo
+
+package main
+
+// A node's Raft state and its store, from its memory or from its files.
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
+	"whitewater/sockets"
+)
+
+type viewer struct {
+	entries map[[2]uint64]sockets.Entry // by index and term
+	// The last copy of the store, and its revision.
+	copied   map[string]string
+	revision int64
+}
+
+func (n *node) view() sockets.View {
+	if n.server == nil {
+		return sockets.View{Role: "follower", Term: 0, Commit: 0}
+	}
+	raft := sockets.Field[any](n.server, "r.raftNodeConfig.Node.rn.raft")
+	log := sockets.Field[any](raft, "raftLog")
+	view := sockets.View{
+		Role: sockets.Field[any](raft, "state"), Term: sockets.Field[uint64](raft, "Term"), Vote: sockets.Field[uint64](raft, "Vote"),
+		Commit: sockets.Field[uint64](log, "committed"), Applied: n.server.AppliedIndex(),
+	}
+	if n.isStopping() { // A removed member stops itself, and its Raft keeps its last role.
+		view.Role = "follower"
+	}
+	// The library holds new entries, and a snapshot that has just arrived, apart from the stored ones.
+	entries := sockets.Field[[]entry](log, "unstable.entries")
+	snapshot := sockets.Field[*snapshot](log, "unstable.snapshot")
+	if snapshot == nil {
+		stored := sockets.Field[[]entry](log, "storage.ents") // The first is a sentinel.
+		start := value(stored[0].Index)
+		entries = slices.Concat(stored[1:sockets.Field[uint64](log, "unstable.offset")-start], entries)
+		snapshot, view.LogStart = storedSnapshot(log), start+1
+	}
+	view.SnapshotIndex, view.SnapshotTerm = positionOf(snapshot)
+	view.Log = n.logOf(entries)
+	return view
+}
+
+func (v *viewer) logOf(entries []entry) []sockets.Entry {
+	if v.entries == nil {
+		v.entries = map[[2]uint64]sockets.Entry{}
+	}
+	log := make([]sockets.Entry, len(entries))
+	for i, e := range entries {
+		key := [2]uint64{value(e.Index), value(e.Term)}
+		if log[i] = v.entries[key]; log[i].Term == 0 {
+			log[i] = entryOf(e)
+			v.entries[key] = log[i]
+		}
+	}
+	return log
+}
+
+// entryOf shows etcd's own requests, such as a member's name or the cluster's version, as no-ops.
+func entryOf(e entry) sockets.Entry {
+	shown := sockets.Entry{Term: int(value(e.Term))}
+	var request pb.InternalRaftRequest
+	var change confChange
+	switch kind := value(e.Type).String(); {
+	case kind == "EntryNormal" && unmarshal(e.Data, &request) == nil:
+		shown.Value = string(cmp.Or(request.Put, &pb.PutRequest{}).Value)
+		shown.Deletes = string(cmp.Or(request.DeleteRange, &pb.DeleteRangeRequest{}).Key)
+	case kind != "EntryConfChange" || unmarshal(e.Data, &change) != nil:
+	case value(change.Type).String() == "ConfChangeAddNode":
+		shown.Adds = fmt.Sprint(changedNode(&change))
+	case value(change.Type).String() == "ConfChangeRemoveNode":
+		shown.Removes = fmt.Sprint(changedNode(&change))
+	}
+	return shown
+}
+
+func (n *node) store() map[string]string {
+	if n.server == nil || n.isStopping() {
+		return nil
+	}
+	if kv := n.server.KV(); n.copied == nil || kv.Rev() != n.revision {
+		found, err := kv.Range(context.Background(), []byte{0}, []byte{}, rangeOptions{}) // all keys
+		if err != nil {
+			return nil
+		}
+		n.copied, n.revision = map[string]string{}, found.Rev
+		for i := range found.KVs {
+			n.copied[string(found.KVs[i].Key)] = string(found.KVs[i].Value)
+		}
+	}
+	return n.copied
+}
+
+const walFolder = dataFolder + "/member/wal"
+
+// recoverLog reads the WAL as a start of etcd does, with etcd's own reader.
+func recoverLog(*sockets.Host) sockets.View {
+	if !hasWAL() {
+		return sockets.View{Term: 0}
+	}
+	start := newestSnapshot()
+	log := must(openWAL(start))
+	defer log.Close()
+	_, state, entries, err := log.ReadAll()
+	state = must(state, err)
+	return sockets.View{
+		Term: value(state.Term), Vote: value(state.Vote), Commit: value(state.Commit),
+		SnapshotIndex: value(start.Index), SnapshotTerm: value(start.Term), Log: new(viewer).logOf(entries),
+	}
+}

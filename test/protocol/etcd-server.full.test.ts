@@ -1,0 +1,32 @@
+// The etcd server shows its published bugs in a faulty release, and passes the same tests in the newest.
+// `npm run adapters -- etcd-server` builds both.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { AdapterProcess } from '../../apps/system/adapter/process.ts';
+import { parseFile, runTest } from '../../dsl/index.ts';
+import { Adapter } from '../../sim/protocol/index.ts';
+import { outcomeOf } from '../checks/case.ts';
+
+const programOf = (release: string) => `adapters/bin/etcd-server-${release}`;
+
+function outcomeOn(release: string, issue: string): string {
+  const file = `adapters/etcd-server/published/${issue}.raft`;
+  const { tests } = parseFile(file, readFileSync(file, 'utf8'));
+  const raft = new Adapter(() => new AdapterProcess([programOf(release)], 60_000));
+  try {
+    return outcomeOf(runTest(tests[0], { raft }));
+  } finally {
+    raft.end();
+  }
+}
+
+describe.skipIf(!['3.5.2', '3.7.5'].map(programOf).every(existsSync))('the etcd server', () => {
+  test.each([
+    ['13766', 'store-differs'],
+    ['14370', 'own-write-counted-early'],
+  ])('shows its issue %s as %s in 3.5.2, and not in 3.7.5', (issue, rule) => {
+    expect(outcomeOn('3.5.2', issue)).toBe(rule);
+    expect(outcomeOn('3.7.5', issue)).toBe('passed');
+  });
+});
