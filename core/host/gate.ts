@@ -1,7 +1,7 @@
 // Decides which messages reach the core. It keeps out those of other clusters, and the responses of a member that
 // has gone back in time.
 
-import type { Message, Node, NodeId, Output, Term } from '../index.ts';
+import type { AppendRequest, Message, Node, NodeId, Output, Term } from '../index.ts';
 import type { Contacts } from './contacts.ts';
 import type { Identity, Objection } from './identity.ts';
 import type { Loss } from './probes.ts';
@@ -31,7 +31,8 @@ export class Gate {
 
   /**
    * `probe` if the message was one, or its answer.
-   * Errors: throws if this node has no data yet, and one of its founders disagrees on how the cluster begins.
+   * Errors: throws if this node has no data yet, and one of its founders disagrees on how the cluster begins,
+   * or if a leader contradicts what this node knows to be committed.
    */
   pass(message: Message, out: Output): 'core' | 'probe' | 'refused' {
     const { from } = message;
@@ -53,7 +54,21 @@ export class Gate {
     this.contacts.hear(from);
     if (taken) return 'probe';
     probes.checkRejection(message, out);
+    if (message.kind === 'append-request') this.checkKeepsCommitted(message);
     return 'core';
+  }
+
+  /** Raft rules such a leader out, unless members that have lost their data have elected it. */
+  private checkKeepsCommitted({ from, term, prevLogIndex, entries }: AppendRequest): void {
+    const { id, log, commitIndex, currentTerm } = this.node;
+    if (prevLogIndex >= commitIndex || term < currentTerm) return;
+    const other = entries.find(
+      (one) => one.index <= commitIndex && (log.termAt(one.index) ?? one.term) !== one.term,
+    );
+    if (other === undefined) return;
+    throw new Error(
+      `the leader n${from} lacks the committed entry ${other.index} of n${id}, so a member has lost data, as by a second start with \`isNew\` or from an old copy. Keep the folder of n${id}, which may be the only one with those writes. \`backUpFolder\` saves them, but not the writes that n${from} has taken since`,
+    );
   }
 
   private isLost(peer: NodeId): boolean {

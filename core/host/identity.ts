@@ -52,7 +52,7 @@ export class Identity {
     }
     // A node that joins later gets the backup's state from the leader.
     if (isOfFounding && isMember(this.founders, this.id) && backup !== this.backup) {
-      const text = `n${from} began with ${backupText(backup)}, and n${this.id} with ${backupText(this.backup)}. Give all founders the same backup`;
+      const text = `n${from} began with ${backupText(backup)}, and n${this.id} with ${backupText(this.backup)}. Stop the nodes of the cluster that you no longer want. The founders of one cluster need the same backup`;
       return { text, isOfFounding };
     }
     if (cluster === '' || this.cluster === null || cluster === this.cluster) return undefined;

@@ -59,7 +59,7 @@ export class OwnRecord {
   private contradiction(what: string): Error {
     const { id, applier } = this;
     return new Error(
-      `n${id} ${what} than before its restart, up to entry ${applier.position.index}, so its state machine has changed or is not deterministic. Its data is unchanged. Start it with the code that it had before. To change the machine on purpose, give it a new \`version\``,
+      `n${id} ${what} than before its restart, up to entry ${applier.position.index}, so its state machine has changed or is not deterministic. Its data is unchanged. Start it with the code that last ran on this data. To change the machine on purpose, or to undo a change that a majority runs, give it a new \`version\``,
     );
   }
 }

@@ -39,7 +39,7 @@ export function inspect(files: Files, { folder, id, isNew }: StoreSettings): Fou
   const paths = pathsOf(folder, id);
   const [log, mark] = [files.read(paths.log), files.read(paths.mark)];
   const found = split(log ?? new Uint8Array());
-  const replace = `remove n${id} from the cluster while the other members are up, and add a node with a new id`;
+  const replace = `remove n${id} from the cluster while the other members are up, and add a node with a new id. If they are no quorum any more, found a new cluster from a survivor, with \`backUpFolder\``;
   const problem =
     log === null && mark !== null
       ? `${paths.log} is gone, but ${paths.mark} shows that this node has run before`

@@ -101,6 +101,24 @@ it('a follower that has gone back in time is named, and no longer keeps its lead
   expect(cluster.tick(25).count('stepped-down', leader)).toBe(1);
 });
 
+it('a node whose committed entries a leader lacks stops, and says that its folder may have the only copy', () => {
+  const { cluster } = warningsOf();
+  const { leader } = cluster;
+  const others = [(leader + 1) % 3, (leader + 2) % 3];
+  const earlier = others.map((id) => copyOf(cluster.disks[id]));
+  for (const text of 'abc') cluster.ask(command(text));
+  cluster.tick(5).isolate(leader);
+  others.forEach((id, at) => {
+    cluster.disks[id] = earlier[at];
+    cluster.start(id);
+  });
+  cluster.tick(100).passes = () => true;
+  expect(() => cluster.tick(30)).toThrow(
+    `Keep the folder of n${leader}, which may be the only one`,
+  );
+  expect(cluster.machines[leader].items).toEqual(['a', 'b', 'c']);
+});
+
 it('a late rejection is no sign of lost entries', () => {
   const { cluster, warnings } = warningsOf();
   const id = (cluster.leader + 1) % 3;

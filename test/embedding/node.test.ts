@@ -232,6 +232,33 @@ it('a backup of a running node, or of its folder, founds a new cluster that old 
   await expect(client.read()).rejects.toThrow('this client belongs to');
 });
 
+it('a member that has lost its data does not start as new while a node that has seen it runs', async () => {
+  const cluster = new Cluster();
+  const sole = await cluster.start();
+  await cluster.client().command('a');
+  const file = join(cluster.folder, 'a.backup');
+  await cluster.client().backUp(file);
+  const learner = await cluster.start({ id: 1 });
+  await cluster.client().change({ kind: 'add-learner', node: 1 });
+  await vi.waitFor(() => readFileSync(join(cluster.folder, 'n0/seen')), PATIENT);
+  await learner.stop();
+  for (const part of ['n1', 'synced/n1']) rmSync(join(cluster.folder, part), { recursive: true });
+  await sole.stop();
+  // It starts before its witness, and then again without `isNew`.
+  const early = await cluster.start({ id: 1 });
+  await cluster.start({ isNew: false });
+  await expect(early.stopped).rejects.toThrow('n1 is not new: n0 runs');
+  const again = await cluster.start({ id: 1, isNew: false });
+  await expect(again.stopped).rejects.toThrow('n1 is not new: n0 runs');
+  for (const part of ['n1', 'synced/n1']) rmSync(join(cluster.folder, part), { recursive: true });
+  const names = readdirSync(cluster.folder);
+  for (const more of [{}, { founders: [1] }, { founders: [1], isNew: false, backup: file }])
+    await expect(cluster.start({ id: 1, ...more })).rejects.toThrow('n1 is not new: n0 runs');
+  expect(readdirSync(cluster.folder)).toEqual(names);
+  await cluster.client().change({ kind: 'remove', node: 1 });
+  expect((await cluster.start({ id: 1 })).status.lastIndex).toBe(0);
+});
+
 it('a node whose folder is replaced stops before it writes', async () => {
   const cluster = new Cluster();
   const node = await cluster.start();

@@ -29,7 +29,10 @@ export interface BusSettings extends ClusterSettings {
 }
 
 type Served = Pick<Host, 'receive' | 'serve' | 'stepDown' | 'status'> &
-  Partial<Pick<Host, 'backUp'>>;
+  Partial<Pick<Host, 'backUp'>> & {
+    /** Answers a line of the roll call. @internal */
+    readonly answerRollCall?: (line: string) => string | undefined;
+  };
 
 /** Give it to a `Host`, and then call `listen`. Every connection needs the cluster's key. */
 export class TcpBus implements MessageBus {
@@ -122,7 +125,12 @@ function take(host: Served, line: string, respond: (line: string) => void): stri
     return undefined;
   }
   const read = readMessage(line);
-  if (!read.ok) return read.problem;
+  if (!read.ok) {
+    const answer = host.answerRollCall?.(line);
+    if (answer === undefined) return read.problem;
+    respond(answer);
+    return undefined;
+  }
   host.receive(read.message, (response) => respond(messageText(response)));
   return undefined;
 }

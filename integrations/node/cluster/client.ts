@@ -16,7 +16,7 @@ import {
 import type { HostStatus } from '../../../core/host/index.ts';
 import { NO_REQUEST, NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
 import { checkNewFile, writeBackup } from './backup.ts';
-import { Connection, Connections, type Ending } from './connection.ts';
+import { askOnce, type Connection, Connections, type Ending } from './connection.ts';
 import { type ClusterSettings, Directory } from './directory.ts';
 import { RequestError } from './request-error.ts';
 import { LINE_MAX } from './wire.ts';
@@ -247,32 +247,15 @@ export class ClusterClient {
 
   private async askForBackup(node: NodeId): Promise<Answer | undefined> {
     const line = JSON.stringify([NO_REQUEST, 'backup', this.cluster]);
-    const found = await this.askOnce(node, line, this.patience.timeout);
+    const found = await askOnce(this.directory, node, line, this.patience.timeout);
     if (typeof found === 'string') return this.answerIn(node, found)[1];
     this.problems.set(node, found.problem);
     return undefined;
   }
 
   private async statusAfter(node: NodeId, line: string): Promise<HostStatus | Ending> {
-    const found = await this.askOnce(node, line, STATUS_MS);
+    const found = await askOnce(this.directory, node, line, STATUS_MS);
     return typeof found === 'string' ? (JSON.parse(found) as HostStatus) : found;
-  }
-
-  private askOnce(node: NodeId, line: string, timeoutMs: number): Promise<string | Ending> {
-    return new Promise((done) => {
-      const connection = new Connection(this.directory, node, {
-        onLine: (answer) => {
-          done(answer);
-          connection.close();
-        },
-        onEnd: (ending) => {
-          clearTimeout(deadline);
-          done(ending);
-        },
-      });
-      const deadline = setTimeout(() => connection.giveUp(), timeoutMs);
-      connection.send(line);
-    });
   }
 }
 

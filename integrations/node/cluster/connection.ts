@@ -134,6 +134,30 @@ export class Connection {
   }
 }
 
+/** Sends one line on a connection of its own. Only with `timeoutMs` does the wait keep the process alive. */
+export function askOnce(
+  directory: Directory,
+  id: NodeId,
+  line: string,
+  timeoutMs?: number,
+): Promise<string | Ending> {
+  return new Promise((done) => {
+    const connection = new Connection(directory, id, {
+      onLine: (answer) => {
+        done(answer);
+        connection.close();
+      },
+      onEnd: (ending) => {
+        clearTimeout(deadline);
+        done(ending);
+      },
+    });
+    const deadline = setTimeout(() => connection.giveUp(), timeoutMs ?? SILENCE_MS);
+    if (timeoutMs === undefined) deadline.unref();
+    connection.send(line);
+  });
+}
+
 /** One connection to each node, which is made again for the next line after it has ended. */
 export class Connections {
   private readonly open = new Map<NodeId, Connection>();

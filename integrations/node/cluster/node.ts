@@ -1,11 +1,15 @@
 // One real node: a host with a file store, a TCP bus and a timer.
 
+import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { Host, type HostSettings, type HostStatus } from '../../../core/host/index.ts';
-import { completeOptions, type CoreEvent } from '../../../core/index.ts';
-import type { StoreSettings } from '../../../core/store/index.ts';
+import { completeOptions, type CoreEvent, type NodeId } from '../../../core/index.ts';
+import { inspect, type StoreSettings } from '../../../core/store/index.ts';
 import { firstRecordIn } from './backup.ts';
 import { type BusSettings, TcpBus } from './bus.ts';
+import { checkFolder } from './directory.ts';
+import { NodeFiles } from './files.ts';
+import { RollCall } from './roll-call.ts';
 import { openFileStore } from './store.ts';
 import { LINE_MAX } from './wire.ts';
 
@@ -51,16 +55,31 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
   const bus = new TcpBus({ id, folder, addresses, key, listen, log });
   const first =
     backup === undefined ? undefined : firstRecordIn(backup, { ...own, folder, options });
-  const store = await openFileStore({ id, folder, isNew: first !== undefined || (isNew ?? false) });
-  let clock: NodeJS.Timeout | undefined;
+  checkFolder(folder);
   const { promise: ended, resolve: end } = Promise.withResolvers<{ error: unknown } | undefined>();
+  const fail = (error: Error): void => {
+    end({ error });
+    host.stop();
+  };
+  const rollCall = new RollCall({ id, folder, addresses, key, log, fail });
+  const place = { id, folder: resolve(folder), isNew: first !== undefined || (isNew ?? false) };
+  if (place.isNew) {
+    // A node that still has its data gets the store's advice.
+    inspect(new NodeFiles(), place);
+    await rollCall.checkIsNew();
+  }
+  const store = await openFileStore(place);
+  let clock: NodeJS.Timeout | undefined;
   const stopped = ended.then(async (failure) => {
     clearInterval(clock);
+    rollCall.close();
     await Promise.all([bus.close(), store.close()]);
     if (failure !== undefined) throw failure.error;
   });
   let host: Host;
   let isRunning = false;
+  /** The cluster's id, once the store has an entry of that cluster. */
+  let stored: string | null = null;
   /** The error with which the host stops goes to `stopped`, and not to a socket's or a file's callback. */
   const guarded =
     <Inputs extends unknown[]>(call: (...inputs: Inputs) => void) =>
@@ -84,10 +103,21 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
       options,
       store: {
         read: () => store.read(),
-        write: (record, done) => store.write(record, guarded(done)),
+        write(record, done) {
+          const cluster = stored ?? host.status.cluster;
+          store.write(record, (error) => {
+            if (error === undefined || error === null) stored = cluster;
+            guarded(done)(error);
+          });
+        },
       },
       bus: {
-        send: (from, to, message, onResponse) => bus.send(from, to, message, guarded(onResponse)),
+        send: (from, to, message, onResponse) =>
+          bus.send(from, to, message, (error, response) => {
+            const take = (): void => guarded(onResponse)(error, response);
+            if (response) rollCall.admit(to, take);
+            else take();
+          }),
         cancel: (request) => bus.cancel(request),
       },
       random: Math.random,
@@ -111,23 +141,36 @@ export async function startNode(settings: NodeSettings): Promise<RunningNode> {
     // The node replays its log now, so that a changed state machine fails the start.
     host.flush();
     isRunning = true;
+    const { term, lastIndex, baseIndex, cluster } = host.status;
+    stored = cluster;
+    rollCall.isBlank = cluster === null && lastIndex === baseIndex;
+    const receive = guarded(host.receive.bind(host));
     const address = await bus.listen({
-      receive: guarded(host.receive.bind(host)),
+      receive: (message, respond) => rollCall.admit(message.from, () => receive(message, respond)),
       serve: guarded(host.serve.bind(host)),
       backUp: guarded(host.backUp.bind(host)),
       stepDown: guarded(() => host.stepDown()),
+      answerRollCall: (line) => rollCall.answer(line, host.status),
       get status() {
         return host.status;
       },
     });
-    const { term, lastIndex } = host.status;
     const start = `n${id} starts in term ${term} with the log up to entry ${lastIndex}, on ${address}`;
     log([start, ...store.repairs].join('; '));
     let ledTerm = 0;
+    const uncompared = new Set<NodeId>();
     let { version } = host.status;
     const tick = (): void => {
       host.tick();
-      const { role, term, version: now } = host.status;
+      const { role, term, version: now, incomparable } = host.status;
+      // Only the user's function for addresses can fail here, and the bus reports that.
+      if (stored !== null) rollCall.join(stored).catch(() => undefined);
+      for (const peer of incomparable.filter((one) => !uncompared.has(one))) {
+        uncompared.add(peer);
+        log(
+          `n${id} cannot compare its snapshots with those of n${peer}, and compares only answers`,
+        );
+      }
       if (now !== version) log(`n${id} uses version ${(version = now)} of its state machine`);
       if (role !== 'leader' || term === ledTerm) return;
       ledTerm = term;

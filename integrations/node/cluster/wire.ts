@@ -5,6 +5,7 @@
 //   [REQUEST_ID, ASK, CLUSTER]            [REQUEST_ID, ANSWER, CLUSTER], unless the outcome is unknown
 //   [REQUEST_ID, "backup", CLUSTER]       the same, with a backup as the answer's value
 //   status, or step-down                  its `HostStatus`
+//   seen ID, or here ID CLUSTER           true or false: see roll-call.ts
 //   anything else, or too long a line     `error` and the reason, and it closes the connection
 // CLUSTER is the id that the sender knows, or null. A node does nothing for a client of another cluster.
 // An empty line from a node only shows that it is alive.
