@@ -52,7 +52,7 @@ describe('a command before which a leader has put a note of its own', () => {
 
 describe('a read on a follower that is writing a snapshot', () => {
   const linesWith = (options: string): string =>
-    `cluster of 3 with ${options}setting snapshotLogSizeMin 4; client 1 reads x from 1; campaign 0; disk 2 full for 40; client a; tick 36`;
+    `cluster of 3 with ${options}setting snapshotLogSizeMin 4; client 1 reads x from 1; campaign 0; tick 3; disk 2 full for 40; client a; tick 36`;
   const durable = linesWith('durable state machine, ');
 
   it('may wait for the write, before which a durable state machine cannot be restored', () => {

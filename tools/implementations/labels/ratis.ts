@@ -128,4 +128,8 @@ export const RATIS: Labels = {
       'The receiver adopts the configuration of any InstallSnapshot, as it does of one that it rejects.',
     ],
   },
+  'A crash during snapshot installation can restore an old configuration': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
 };
