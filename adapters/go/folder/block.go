@@ -60,7 +60,7 @@ type content struct {
 
 func contentOf(data []byte, size int64) content {
 	c := content{size: size}
-	for part := range slices.Chunk(data, blockBytes) {
+	for _, part := range slices.Collect(slices.Chunk(data, blockBytes)) {
 		c.blocks = append(c.blocks, blockOf(part))
 	}
 	c.trim()

@@ -77,7 +77,7 @@ func editsBetween(before, now content) (edits []edit) {
 // parse reads a whole image, and the patches after it.
 func parse(image string) (Files, error) {
 	all := map[string]entry{}
-	for line := range strings.Lines(image) {
+	for _, line := range slices.Collect(strings.Lines(image)) {
 		var changed []entry
 		if err := json.Unmarshal([]byte(line), &changed); err != nil {
 			return nil, err

@@ -37,7 +37,7 @@ func (f *Folder) Change(now time.Time, path string, file os.FileInfo) (err error
 	f.changedAt, f.hasRealTimes = now, true
 	// The next scan would miss a change after which the server sets the file's time back.
 	changed := f.root
-	for name := range strings.SplitSeq(strings.TrimPrefix(path, f.Path+"/"), "/") {
+	for _, name := range strings.Split(strings.TrimPrefix(path, f.Path+"/"), "/") {
 		if changed != nil {
 			changed = changed.live[name]
 		}
