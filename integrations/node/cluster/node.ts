@@ -39,8 +39,8 @@ export interface RunningNode {
   stop(): Promise<void>;
 }
 
-/** With few requests in flight to a follower, a busy leader sends many entries in each. */
-const OPTIONS = { inflightMax: 2, batchEntriesMax: 256 };
+/** With one request in flight to a follower, a busy leader sends many entries in each, which saves syncs. */
+const OPTIONS = { inflightMax: 1, batchEntriesMax: 512 };
 
 /**
  * Starts a node, or restarts it from its folder. It keeps the process alive until it stops.
