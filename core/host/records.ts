@@ -99,9 +99,19 @@ function withSortedKeys(value: unknown): unknown {
   if (value === null || typeof value !== 'object') return value;
   if (Array.isArray(value)) return value.map(withSortedKeys);
   const sorted: Record<string, unknown> = {};
-  for (const key of Object.keys(value).sort())
+  for (const key of sortedKeysOf(value))
     sorted[key] = withSortedKeys((value as Record<string, unknown>)[key]);
   return sorted;
+}
+
+/** By their count: the last keys that were sorted. All entries have the same, and sorting costs the most. */
+const lastKeys: (readonly [given: string[], sorted: string[]] | undefined)[] = [];
+
+function sortedKeysOf(value: object): readonly string[] {
+  const keys = Object.keys(value);
+  const last = lastKeys[keys.length];
+  if (last?.[0].every((key, at) => key === keys[at]) === true) return last[1];
+  return (lastKeys[keys.length] = [keys, keys.toSorted()])[1];
 }
 
 export function factsIn(records: readonly StoredRecord[]): Facts {
