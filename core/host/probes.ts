@@ -26,9 +26,9 @@ export class Probes {
   }
 
   /** Sends at most one probe in each heartbeat's time. */
-  ask(peer: NodeId, out: Output, acknowledged: LogIndex = 0): void {
+  ask(peer: NodeId, out: Output): void {
     const pause = this.ticks - (this.sentAt.get(peer) ?? -Infinity);
-    if (pause >= this.node.options.heartbeatTicks) this.askNow(peer, out, acknowledged);
+    if (pause >= this.node.options.heartbeatTicks) this.askNow(peer, out);
   }
 
   askNow(peer: NodeId, out: Output, acknowledged: LogIndex = 0): void {
@@ -47,7 +47,9 @@ export class Probes {
     if (message.kind !== 'append-response' || message.success || role.kind !== 'leader') return;
     // A later leader may remove an entry that is not committed.
     const kept = Math.min(role.matchIndex[message.from] ?? 0, commitIndex);
-    if (message.term === currentTerm && message.hintIndex < kept) this.ask(message.from, out, kept);
+    // Each one gets its probe, because the core answers it at once, and the two would go on until a probe arrives.
+    if (message.term === currentTerm && message.hintIndex < kept)
+      this.askNow(message.from, out, kept);
   }
 
   /** Answers a request as a probe. That also shows a node of another cluster whom it has reached. */

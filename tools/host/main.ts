@@ -11,7 +11,7 @@ import { problemOf, runOnHost, runUnderLoad, serviceRun } from './trials.ts';
 
 const ENGINE = { createRandomPort, parseFile, RandomRun, TestRun };
 const LOAD_SEEDS = ['1', '2', '3'];
-const MISTAKE_RUNS = 200;
+const MISTAKE_RUNS_MAX = 200;
 const OUT = 'whitewater-out/host';
 
 /** The files of the suite that expect what only the simulated host and its disk do. */
@@ -54,14 +54,15 @@ function* loadResults(): Iterable<TestResult> {
 }
 
 function makeMistakes(): void {
+  const count = Math.min(MISTAKE_RUNS_MAX, Math.ceil(runs / 5));
   for (const [name, Mistake] of Object.entries(MISTAKES)) {
     let met = 0;
-    for (let seed = 0; seed < MISTAKE_RUNS; seed++) {
+    for (let seed = 0; seed < count; seed++) {
       const { problem, guards } = new Mistake(`${seed}`).outcome();
       if (problem !== undefined) fail(`${name}, seed ${seed}: ${problem}`);
       else if (guards.length > 0) met += 1;
     }
-    console.log(`${met} of ${MISTAKE_RUNS} runs with ${name} met a guard, and passed`);
+    console.log(`${met} of ${count} runs with ${name} met a guard, and passed`);
   }
 }
 

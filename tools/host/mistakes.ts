@@ -182,6 +182,8 @@ class OtherFounders extends Trial {
   protected play(): boolean {
     this.disturb(150);
     if (!this.isAtFirstStart) {
+      // A node that has stored nothing has no founders to contradict, and rightly founds a cluster of its own.
+      if (this.world.node(4).disk.read().term === 0) return false;
       this.isWrong = true;
       this.reboot(4);
       this.disturb(100);

@@ -42,6 +42,7 @@ var pool sync.Pool
 
 func TestEachNodeHasItsOwnPool(t *testing.T) {
 	c := newCluster(t, each(func(item string) any {
+		//lint:ignore SA6002 The test compares the items, and their cost does not matter.
 		defer pool.Put(item)
 		return pool.Get()
 	}))
