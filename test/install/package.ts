@@ -8,7 +8,7 @@ import { globSync } from 'tinyglobby';
 import { Shell } from './shell.ts';
 
 /** An alarm for accidents, such as a packed build folder. If the package outgrows it, raise it by a quarter. */
-const BYTES_MAX = 22_300_000;
+const BYTES_MAX = 28_200_000;
 const clone = new Shell(process.cwd());
 
 export interface Packed {

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { full } from '../setup/tier.ts';
 import { writeVariant } from './data-project.ts';
 import { BUGS, type Language, LEGAL, POWER_CUTS_OFF, type Variant } from './data-variants.ts';
 
@@ -40,7 +41,7 @@ test.each(sampleOf(casesOf(LEGAL), 2))(
   },
 );
 
-test('with power cuts off, random runs inject write errors from edition 1.2 on', async () => {
+full.test('with power cuts off, random runs inject write errors from edition 1.2 on', async () => {
   const { edits } = BUGS['write errors are ignored'];
   const server = { edits, language: 'go', cuts: false } as const;
   const fuzz = 'fuzz --seed 1 --runs 12 --profile disk --no-shrink --no-cause --edition';

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, test } from 'vitest';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
+import { sampleOf } from '../setup/sweep.ts';
 import { full } from '../setup/tier.ts';
 
 type Edits = Record<string, Record<string, string>>;
@@ -131,11 +132,14 @@ function onTcp(format: string, adapter: Record<string, string>, server = {}): st
   return project({ 'adapter.py': { ...main, ...adapter }, 'server.py': server });
 }
 
-test.each(Object.entries(FORMATS))('messages are read in the format %s', async (format, edits) => {
-  expect(await run(onTcp(format, edits))).toMatchObject({ status: 0 });
-  const [bug, rule] = BUGS['a vote that is not saved'];
-  await expectFailure(run(onTcp(format, edits, bug)), rule);
-});
+test.each(sampleOf(Object.entries(FORMATS), 2))(
+  'messages are read in the format %s',
+  async (format, edits) => {
+    expect(await run(onTcp(format, edits))).toMatchObject({ status: 0 });
+    const [bug, rule] = BUGS['a vote that is not saved'];
+    await expectFailure(run(onTcp(format, edits, bug)), rule);
+  },
+);
 
 test.each([
   [

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { objectsOf } from '../cli/odd-library.ts';
 import { whitewater } from '../cli/surroundings.ts';
+import { full } from '../setup/tier.ts';
 import { folderOf, released, VERSION } from './samples.ts';
 
 const PASSING = 'lab/failures/vote-not-saved.raft';
@@ -20,7 +21,7 @@ async function labOf(release: string, ...more: readonly string[]) {
   return { folder, of: (type: string) => objects.filter((one) => one.type === type) };
 }
 
-test('a failure of 1.1.0 that passes is kept, and one that fails is saved anew', async () => {
+full.test('a failure of 1.1.0 that passes is kept, and one that fails is saved anew', async () => {
   const { folder, of } = await labOf('1.1.0');
   const reason: unknown = expect.stringMatching(/may differ.* since edition 1\.1/);
   expect(of('saved')).toMatchObject([

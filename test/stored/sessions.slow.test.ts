@@ -9,7 +9,7 @@ import { folderOf, fuzz, released, releasesWith, textsIn, VERSION, warningsOf } 
 
 const isOlder = (release: string): boolean => Number(released('edition.txt', release)) < 1.2;
 
-test.each(sampleOf(releasesWith('campaign').filter(isOlder), 2, 'long'))(
+test.each(sampleOf(releasesWith('campaign').filter(isOlder), 2))(
   'an interrupted session of %s starts again, and names the upgrade',
   async (release) => {
     const done = await fuzz(folderOf(release, 'campaign'), {
