@@ -63,18 +63,13 @@ slow.test.each(BUGS)('a Raft that %s fails at that step', async (_, edit, lines,
   expect(traceOf(result)).not.toContain('goes back');
 });
 
-test.each([
-  [[0, 1, 2], undefined],
-  [[0, 1], 'wrong-configuration'],
-])('a joining node whose log has no configuration reports the voters %j', (voters, rule) => {
+test('a joining node may not use a part of the founders’ configuration', () => {
   const knowing = answering(({ status }) => {
-    if (status?.members?.voters.length === 0) Object.assign(status, { members: { voters } });
+    if (status?.members?.voters.length === 0)
+      Object.assign(status, { members: { voters: [0, 1] } });
   });
-  const result = judge(
-    () => knowing(createDesign('empty-joiners')),
-    `${LED}; add 3; tick until 3 in 3.config`,
-  );
-  expect(result.failure?.finding?.rule ?? result.verdict).toBe(rule ?? 'passed');
+  const result = judge(() => knowing(createDesign('empty-joiners')), `${LED}; add 3; tick 9`);
+  expect(result.failure?.finding?.rule).toBe('wrong-configuration');
 });
 
 describe.each([

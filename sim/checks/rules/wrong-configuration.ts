@@ -1,6 +1,6 @@
 import type { Configuration } from '../../../core/index.ts';
 import type { ConfigurationStep } from '../../common/library.ts';
-import { haveSameMembers, isJoint } from '../../common/majority.ts';
+import { haveSameMembers, isJoint, isMember } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { rule } from '../rule.ts';
@@ -24,12 +24,20 @@ export const wrongConfiguration = rule({
   source: 'thesis 4.1, 5.1',
   reports: [],
   needs: ['adapter', 'reported-configuration'],
+  exemptions: {
+    'founders-entry': {
+      when: 'a node that joins has no configuration in its log, and may have received that of the founders as an entry before the first',
+      still: 'it uses exactly that configuration, and with an empty log it is no member of that',
+    },
+  },
   on: {
     configurationReported(check, { id, name }, node, { reported, after }) {
       if (haveSameMembers(reported, node.configuration)) return;
-      // A node that joins may have received the founders' configuration, as an entry before the first of ours.
       const first = node.configurationIndex === 0 && check.world.checker.configurationAt(0);
-      if (first && haveSameMembers(reported, first.configuration)) return;
+      const isOfFounders = first && haveSameMembers(reported, first.configuration);
+      // A founder that joins again would campaign with that configuration, before any leader has sent it.
+      const isPremature = node.log.lastIndex === 0 && isMember(reported, id);
+      if (isOfFounders === true && !isPremature) return check.exempt('founders-entry');
       const isApplied = check.world.raft.about.membersCountOn === 'apply';
       const uses = `${name} uses the ${describe(reported)} ${STEP_TEXTS[after]}`;
       const due = describe(node.configuration);

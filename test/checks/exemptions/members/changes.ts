@@ -1,9 +1,21 @@
 // The steps of membership changes.
 
+import { createDesign } from '../../../../tools/designs/designs.ts';
+import type { Answerer } from '../../../../tools/designs/raft/index.ts';
 import type { Edit } from '../../../designs/planted.ts';
+import { answering } from '../../../protocol/mistakes.ts';
 import { afterEachCall, appendVoters, ELECT, leaderIn, onTick } from '../../bugs.ts';
 import type { SomeCases } from '../trial.ts';
 import { before, can, LED, pair, SHOWS_COMMITS_LATE, THREE, TRY } from './parts.ts';
+
+const JOINS = 'cluster of 3; elect 0; tick until all follow 0';
+
+/** A node without a configuration reports that of the founders. */
+const knowsFounders = () =>
+  answering(({ status }) => {
+    if (status?.members?.voters.length === 0)
+      Object.assign(status, { members: { voters: [0, 1, 2] } });
+  })(createDesign('empty-joiners')) as Answerer;
 
 const LEAVES_JOINT = 'isJoint(node.members) && isSettled(node, leader)';
 
@@ -155,6 +167,14 @@ export const CHANGES = {
       bug: afterEachCall((node) =>
         Object.assign(leaderIn(node)?.peers[3]?.catchUp ?? {}, { isCaughtUp: true }),
       ),
+    },
+  },
+  'wrong-configuration/founders-entry': {
+    legal: { library: knowsFounders, lines: `${JOINS}; add 3; tick 20` },
+    bug: {
+      mistake: 'takes itself for a founder when it joins again on an empty disk',
+      library: knowsFounders,
+      lines: `${JOINS}; remove 2; tick 20; wipe 2; add 2; tick 20`,
     },
   },
 } satisfies SomeCases;
