@@ -1,4 +1,4 @@
-// Keeps a member that has lost its data from starting anew, because it would forget its votes and the writes that it
+// Keeps a member that has lost its data from starting as new, because it would forget its votes and the writes that it
 // has acknowledged. After each start, a node and the running nodes of its cluster note each other in a file. A node
 // without data asks each other node whether that has seen it: before it starts, and before it takes a message.
 
