@@ -35,7 +35,7 @@ func main() {
 			Version:       version.Version,
 			AdapterFiles:  []string{"*.go"},
 			IsLibraryFile: func(file string) bool { return strings.Contains(file, "go.etcd.io/") },
-			Can:           []string{"delete", "snapshot", "transfer", "change"},
+			Can:           []string{"delete", "snapshot", "transfer", "change", "reported-configuration"},
 			Fixed:         map[string]bool{"checkQuorum": true, "preVote": true},
 			Contract: &protocol.Contract{
 				Configuration: "apply",

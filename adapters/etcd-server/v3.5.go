@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"time"
 
+	"go.etcd.io/etcd/raft/v3/quorum"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"go.etcd.io/etcd/server/v3/embed"
 	"go.etcd.io/etcd/server/v3/etcdserver/api/snap"
@@ -27,7 +28,10 @@ type (
 	snapshot     = raftpb.Snapshot
 	confChange   = raftpb.ConfChange
 	rangeOptions = mvcc.RangeOptions
+	voters       = quorum.JointConfig
 )
+
+const votersField = "prs.Config.Voters"
 
 var newClient = grpc.Dial
 

@@ -15,6 +15,7 @@ import (
 	"go.etcd.io/etcd/server/v3/storage/mvcc"
 	"go.etcd.io/etcd/server/v3/storage/wal"
 	"go.etcd.io/etcd/server/v3/storage/wal/walpb"
+	"go.etcd.io/raft/v3/quorum"
 	"go.etcd.io/raft/v3/raftpb"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
@@ -29,7 +30,10 @@ type (
 	snapshot     = raftpb.Snapshot
 	confChange   = raftpb.ConfChange
 	rangeOptions = mvcc.RangeOptions
+	voters       = quorum.JointConfig
 )
+
+const votersField = "trk.Config.Voters"
 
 var (
 	unmarshal = proto.Unmarshal

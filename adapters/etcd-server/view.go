@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -24,13 +25,15 @@ type viewer struct {
 
 func (n *node) view() sockets.View {
 	if n.server == nil {
-		return sockets.View{Role: "follower", Term: 0, Commit: 0}
+		return sockets.View{Role: "follower", Term: 0, Commit: 0, Members: []uint64{}}
 	}
 	raft := sockets.Field[any](n.server, "r.raftNodeConfig.Node.rn.raft")
 	log := sockets.Field[any](raft, "raftLog")
 	view := sockets.View{
 		Role: sockets.Field[any](raft, "state"), Term: sockets.Field[uint64](raft, "Term"), Vote: sockets.Field[uint64](raft, "Vote"),
 		Commit: sockets.Field[uint64](log, "committed"), Applied: n.server.AppliedIndex(),
+		// etcd changes one voter at a time, so the second half of its joint configuration stays empty.
+		Members: slices.Sorted(maps.Keys(sockets.Field[voters](raft, votersField)[0])),
 	}
 	if n.isStopping() { // A removed member stops itself, and its Raft keeps its last role.
 		view.Role = "follower"
