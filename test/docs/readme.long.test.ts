@@ -1,19 +1,18 @@
 // The README on real libraries, once `npm run adapters` has built them.
 
-import { existsSync, readdirSync, symlinkSync } from 'node:fs';
+import { existsSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { blocksOf } from '../../tools/docs/pages.ts';
+import { LIBRARIES } from '../../tools/implementations/programs.ts';
 import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../cli/surroundings.ts';
 import { assertShown, commandsOf } from './transcripts.ts';
 
 const blocks = blocksOf('README.md');
 const first = blocks.find(({ language }) => language === 'raft')!;
-const adapters = readdirSync('adapters/known')
-  .map((list) => list.replace(/\.json$/, ''))
-  .filter((name) => existsSync(`adapters/bin/${name}`));
+const adapters = LIBRARIES.map(({ id }) => id).filter((name) => existsSync(`adapters/bin/${name}`));
 
 async function typeIn(line: string): Promise<{ status: number; out: string; err: string }> {
   const folder = folderWith({ [first.word]: first.text });

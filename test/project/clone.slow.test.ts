@@ -1,9 +1,15 @@
 // What `npm start`, `npm test` and `npm run adapters` do in a clone, with scripts in the place of the tools.
 
 import { spawnSync } from 'node:child_process';
-import { chmodSync, readdirSync, readFileSync } from 'node:fs';
+import { chmodSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import {
+  executableOf,
+  LIBRARIES,
+  type Program,
+  SERVERS,
+} from '../../tools/implementations/programs.ts';
 import { folderWith } from '../cli/surroundings.ts';
 import { IS_WINDOWS } from '../platform.ts';
 
@@ -88,13 +94,15 @@ describe.skipIf(IS_WINDOWS)('`npm run adapters` (needs bash)', () => {
     '%j lists the adapters, and builds nothing',
     (words) => {
       const { status, stdout, stderr } = build(...words);
-      const lists = readdirSync('adapters/known').filter((name) => !name.includes('-async'));
+      const [servers, libraries] = stdout.split('only by name:')[1].split('Adapters:');
+      const namesIn = (text: string) => text.trim().split(/\s+/).sort();
+      const namesOf = (programs: readonly Program[]) =>
+        [...new Set(programs.map((program) => basename(executableOf(program))))].sort();
       expect(stderr).toBe('');
       expect(status).toBe(0);
       expect(stdout).toContain('Usage: npm run adapters');
-      expect(stdout.split('Adapters:')[1].trim().split(/\s+/).sort()).toEqual(
-        lists.map((name) => basename(name, '.json')).sort(),
-      );
+      expect(namesIn(libraries)).toEqual(namesOf(LIBRARIES));
+      expect(namesIn(servers)).toEqual(expect.arrayContaining(namesOf(SERVERS)));
     },
   );
 

@@ -11,7 +11,7 @@ import { levelOf, NEWEST_EDITION, NO_OPERATIONS, PROPERTIES } from '../../sim/in
 import { findingsOf } from '../../tools/implementations/findings.ts';
 import { entriesOf, listOf, scenarioOf } from '../../tools/implementations/known.ts';
 import { LABELS } from '../../tools/implementations/labels/index.ts';
-import { PROGRAMS } from '../../tools/implementations/programs.ts';
+import { LIBRARIES, PROGRAMS, SERVERS } from '../../tools/implementations/programs.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
 
@@ -43,6 +43,9 @@ slow.test.each(toRun)(
       const { verdict, failure, skipped } = run.result();
       // Only the library has its own operations.
       if (skipped?.reason === NO_OPERATIONS.reason) continue;
+      // Only a server has goroutines, files and connections.
+      if (skipped !== undefined && SERVERS.some(({ folder }) => file.startsWith(`${folder}/`)))
+        continue;
       expect(verdict, failure?.message).toBe('passed');
     }
   },
@@ -52,13 +55,22 @@ test('the lists of known bugs correspond one to one to the tested implementation
   expect(globSync('adapters/known/*.json').sort()).toEqual(PROGRAMS.map(listOf).sort());
 });
 
-test.each(PROGRAMS.map(listOf))(
+function ratesAreCurrent(list: string): boolean[] {
+  const { rates = [] } = readKnownBugList(list, list);
+  return rates.map(({ edition }) => drawsAlike(edition, NEWEST_EDITION));
+}
+
+test.each(LIBRARIES.map(listOf))(
   '%s has the rates of the default session, and no others',
   (list) => {
-    const { rates = [] } = readKnownBugList(list, list);
-    expect(rates.map(({ edition }) => drawsAlike(edition, NEWEST_EDITION))).toEqual([true]);
+    expect(ratesAreCurrent(list)).toEqual([true]);
   },
 );
+
+// The default session takes long on a server, so its list may lack rates.
+test.each(SERVERS.map(listOf))('%s has no rates of an older edition', (list) => {
+  expect(ratesAreCurrent(list)).not.toContain(false);
+});
 
 test('every label in `LABELS` refers to an existing known bug', () => {
   const listed = entries.map(({ program, title = '' }) => `${program.name}: ${title}`);

@@ -11,7 +11,7 @@ import { measuredOf } from './measure.ts';
 import type { Program } from './programs.ts';
 
 export function detailsText(programs: readonly Program[]): string {
-  const [{ library }] = programs;
+  const [{ library, isServer }] = programs;
   const findings = findingsOf(programs);
   return [
     `# Bugs found in ${library}`,
@@ -19,9 +19,11 @@ export function detailsText(programs: readonly Program[]): string {
     `An AI model traced the causes and classified the findings, and we have reported nothing upstream.
 [Bugs found](../../docs/bugs-found.md) explains what counts as a defect, the classes, and how to set up the commands below. The figures beside each version
 say how often the finding came up in [a fuzz session](#what-was-tested).`,
+    ...(findings.length === 0 ? ['The list is empty.'] : []),
     ...KINDS.flatMap((kind) => {
       const some = findings.filter((finding) => finding.kind === kind);
-      return some.length === 0 ? [] : [`## ${capitalized(kind)}`, ...some.flatMap(section)];
+      const heading = isServer && kind === 'other defects' ? 'other findings' : kind;
+      return some.length === 0 ? [] : [`## ${capitalized(heading)}`, ...some.flatMap(section)];
     }),
     ...figures(programs),
   ].join('\n\n');
@@ -44,7 +46,7 @@ function section({ title, entries, shown }: Finding): string[] {
     exempt && ['Not counted', exempt[1]],
     report && [
       'Report',
-      `[${report}](reports/${report}/README.md), with a test on the library alone`,
+      `[${report}](reports/${report}/README.md), with a test on the ${nounOf(program)} alone`,
     ],
     fix && [
       'Fix',
@@ -70,6 +72,10 @@ function fixOf({ folder }: Program, title: string): string | undefined {
   return fix && `${FIXES}/${fix.id}.json`;
 }
 
+function nounOf({ isServer }: Program): string {
+  return isServer ? 'server' : 'library';
+}
+
 function capitalized(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
@@ -86,6 +92,8 @@ function figures(programs: readonly Program[]): string[] {
     ];
   });
   const { seed = '1' } = measuredOf(first).fuzz ?? {};
+  if (rows.every((row) => row.slice(1).every((cell) => cell === '–')))
+    return ['## What was tested', "[The adapter's README](README.md) says what has run."];
   return [
     '## What was tested',
     table(
@@ -93,7 +101,7 @@ function figures(programs: readonly Program[]): string[] {
       rows,
     ),
     commands(['suite', ...optionsOf(first)], ['fuzz', '--seed', seed, ...optionsOf(first)]),
-    `No other test or run failed. A test is skipped if it needs a feature that the library or its adapter lacks.
+    `No other test or run failed. A test is skipped if it needs a feature that the ${nounOf(first)} or its adapter lacks.
 A run counts for a finding if it matches the finding's entry in the list. We did not trace every run, so some may have another cause.
 An entry accepts only the circumstances of its scenarios, so a longer fuzz session can report a listed defect as new.`,
     first.lacksWideSession

@@ -1,16 +1,17 @@
 // `npm run implementations` writes `docs/bugs-found.md` and each adapter's `BUGS.md` from `adapters/known/`,
 // `labels/` and `measured/`.
 //
-//   -- ID …              first measures these libraries again; `--only suite` or `--only fuzz`
+//   -- ID …              first measures these libraries or servers again; `--only suite` or `--only fuzz`
 //   -- ID --from FILE    takes the output of an earlier `suite --json` or `fuzz --json` instead
 //   -- --check [ID …]    fails if a page or a list is out of date. It runs a scenario of every listed bug, three
 //                        files of the suite, the guide's examples of membership changes and snapshots, and for each
-//                        adapter one documented command.
+//                        adapter one documented command. It leaves out the servers that are not built, and says so.
 //                        With IDs, it runs their whole lists and all their commands, the suite, and those
 //                        examples with five seeds.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { V8_FLAGS_BY_WORKLOAD } from '../../apps/system/workers/v8-flags.ts';
@@ -28,7 +29,7 @@ import {
   whitewater,
 } from './measure.ts';
 import { formatted, pages } from './pages.ts';
-import { type Program, PROGRAMS } from './programs.ts';
+import { executableOf, type Program, PROGRAMS } from './programs.ts';
 import { sampleProblems } from './sample.ts';
 
 const { values, positionals: ids } = parseArgs({
@@ -52,6 +53,7 @@ if (commands.length === 0) problems.push('--only takes suite or fuzz');
 if (!(Number(values.jobs) >= 1)) problems.push('--jobs takes a number from 1');
 if (values.from !== undefined && ids.length !== 1) problems.push('--from needs exactly one ID');
 problems.push(...PROGRAMS.flatMap(unlabelled));
+if (values.from === undefined) problems.push(...chosen.filter(isUnbuiltServer).map(howToBuild));
 
 if (problems.length === 0) await (values.check ? check() : write());
 if (problems.length > 0) {
@@ -83,13 +85,14 @@ async function check(): Promise<void> {
     if (readFileSync(path, 'utf8') !== text)
       problems.push(`${path} is out of date; type npm run implementations`);
   }
-  if (ids.length === 0) await checkSamples();
-  const adapters = byAdapter(ids.length > 0 ? chosen : PROGRAMS).values();
+  const sampled = PROGRAMS.filter((program) => !isUnbuiltServer(program));
+  if (ids.length === 0) await checkSamples(sampled);
+  const adapters = byAdapter(ids.length > 0 ? chosen : sampled).values();
   const queue = chosen.values();
   const commandsMax = ids.length > 0 ? Infinity : 1;
   const work = async (): Promise<void> => {
     for (const program of queue) {
-      problems.push(...(await guideProblems(program)));
+      if (!program.isServer) problems.push(...(await guideProblems(program)));
       cleanSummary(program, await whitewater(program, ['suite']));
     }
     for (const programs of adapters)
@@ -99,14 +102,23 @@ async function check(): Promise<void> {
 }
 
 /** All libraries share this process, so that V8 compiles the simulator once. */
-async function checkSamples(): Promise<void> {
+async function checkSamples(programs: readonly Program[]): Promise<void> {
   for (const flag of V8_FLAGS_BY_WORKLOAD.brief) setFlagsFromString(flag);
-  for (const program of PROGRAMS) {
+  for (const program of programs) {
     const found = await sampleProblems(program);
     problems.push(...found);
     const failed = `FAILED; for a report, type npm run implementations -- --check ${program.id}`;
     console.log(`${program.id}: ${found.length === 0 ? 'a sample agrees with its list' : failed}`);
   }
+  for (const program of PROGRAMS.filter(isUnbuiltServer)) console.log(howToBuild(program));
+}
+
+function isUnbuiltServer(program: Program): boolean {
+  return program.isServer === true && !existsSync(executableOf(program));
+}
+
+function howToBuild(program: Program): string {
+  return `${program.id}: not run, because it is not built; type npm run adapters -- ${basename(executableOf(program))}`;
 }
 
 /** The summary in a file. Notes its problems instead, if it has any. */

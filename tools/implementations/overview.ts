@@ -20,13 +20,16 @@ Other defects violate an invariant, fail a debug assertion, or cause a needless 
 The table is not a ranking. A library with more features runs more tests, and we have searched some libraries for longer than
 others. Most of them run in production, inside servers that avoid some of these conditions.`;
 
-export function overviewText(programs: readonly Program[]): string {
-  const findings = findingsOf(programs);
+const SERVER_RULE = `These servers run unedited, and \`npm run adapters\` builds each only by name. Their findings are not in the counts above, and some come from the Raft library inside.
+A server's finding is a defect only if its page links to a report, with a test that shows it without Whitewater. The README beside each page has the published bugs that Whitewater shows in an older release.`;
+
+export function overviewText(libraries: readonly Program[], servers: readonly Program[]): string {
+  const findings = findingsOf(libraries);
   const [worst] = findings;
   return [
     '# Bugs found',
     '<!-- Written by `npm run implementations`. -->',
-    `Whitewater reproduces ${count(findings, DEFECTS)} distinct defects in ${byAdapter(programs).length} unmodified Raft libraries, and ${count(findings, IMPACTS)} of them are user-visible.
+    `Whitewater reproduces ${count(findings, DEFECTS)} distinct defects in ${byAdapter(libraries).length} unmodified Raft libraries, and ${count(findings, IMPACTS)} of them are user-visible.
 They range from needless elections to lost writes, and some are in old versions, such as libraft 0.15.0 of 2022.
 An AI model traced the causes, and all judgements are model-labelled. We have reported nothing upstream, so no maintainer has reviewed this list.`,
     ...reports(findings),
@@ -34,8 +37,11 @@ An AI model traced the causes, and all judgements are model-labelled. We have re
     RULE,
     tallies(findings),
     "Each library's name links to its findings, with the cause, the conditions, any upstream report, the evidence and a command for each.",
-    table(['library', 'version', ...DEFECTS, 'not counted'], programs.map(counts)),
+    table(['library', 'version', ...DEFECTS, 'not counted'], libraries.map(counts)),
     CLASSES,
+    '## Whole servers',
+    SERVER_RULE,
+    table(['server', 'version', ...IMPACTS, 'other findings', 'not counted'], servers.map(counts)),
     '## Reproduce a finding',
     `In a clone of this repository, run \`npm ci\` and then \`npm run adapters\`, which builds the adapters and needs bash, Go, Rust, Java, Python and C.
 Type \`node bin/whitewater.js\` for \`whitewater\`. This command shows the ${worst.kind} in ${worst.entries[0].program.library}:`,

@@ -1,6 +1,6 @@
-// The libraries on the pages. Their commands stand here, because a list of known bugs never names a program.
+// The libraries and servers on the pages. Their commands stand here, because a list of known bugs never names a program.
 
-/** A program that runs a library. */
+/** A program that runs a library or a whole server. */
 export interface Program {
   /** The name of its files in `adapters/known/` and `measured/`. */
   readonly id: string;
@@ -16,6 +16,8 @@ export interface Program {
   readonly folder: string;
   /** Set if its list was not made from the long fuzz session. Its README then says which runs were traced. */
   readonly lacksWideSession?: true;
+  /** Set for a whole server, which `npm run adapters` builds only by name. */
+  readonly isServer?: true;
 }
 
 /** `adapters/bin/NAME-VERSION`, built from `adapters/NAME`. */
@@ -24,7 +26,11 @@ function built(library: string, name: string, version: string): Program {
   return { id, name, library, version, adapter: `adapters/bin/${id}`, folder: `adapters/${name}` };
 }
 
-export const PROGRAMS: readonly Program[] = [
+function server(...names: Parameters<typeof built>): Program {
+  return { ...built(...names), lacksWideSession: true, isServer: true };
+}
+
+export const LIBRARIES: readonly Program[] = [
   built('etcd raft', 'etcd', '3.7.0'),
   {
     ...built('etcd raft', 'etcd', '3.7.0-async'),
@@ -45,3 +51,13 @@ export const PROGRAMS: readonly Program[] = [
   { ...built('PySyncObj', 'pysyncobj', '0.3.17'), lacksWideSession: true },
   { ...built('libraft', 'libraft', '0.15.0'), lacksWideSession: true },
 ];
+
+/** Only a server's newest release has a list. A faulty release has the tests in its adapter's `published/`. */
+export const SERVERS: readonly Program[] = [server('the etcd server', 'etcd-server', '3.7.5')];
+
+export const PROGRAMS: readonly Program[] = [...LIBRARIES, ...SERVERS];
+
+/** The file that `npm run adapters` builds for a program. */
+export function executableOf({ adapter }: Program): string {
+  return adapter.split(' ')[0];
+}

@@ -23,7 +23,7 @@ function sampledCases({ cases }: KnownBugEntry): KnownBugCase[] {
   return [cases.find(({ rule }) => impactOf(rule) !== 'stall') ?? cases[0]];
 }
 
-/** Runs a scenario of each listed bug, a few tests of the suite and the guide's examples. Returns where the list disagrees with them. */
+/** Runs a scenario of each listed bug, a few tests of the suite, and on a library the guide's examples. Returns where the list disagrees with them. */
 export async function sampleProblems(program: Program): Promise<string[]> {
   const list = listOf(program);
   const { adapter } = program;
@@ -44,7 +44,7 @@ export async function sampleProblems(program: Program): Promise<string[]> {
     if (!['passed', 'skipped'].includes(result.verdict) && !known.match(result).isAccepted)
       unexplained.push(failureLine(result) ?? `why ${test.file} is ${result.verdict}`);
   }
-  ofGuide.push(...(await exampleProblems(program, engine, ['1'])));
+  if (!program.isServer) ofGuide.push(...(await exampleProblems(program, engine, ['1'])));
   unexplained.push(...known.failing().map(({ path }) => `how ${path} ends`));
   return [
     ...unexplained.map((what) => `${list} does not explain ${what}`),

@@ -1,4 +1,4 @@
-// The labels of all libraries.
+// The labels of all libraries and servers.
 
 import type { Program } from '../programs.ts';
 import { COATY } from './coaty.ts';
