@@ -101,6 +101,8 @@ type RaftEntry struct {
 	Term int `json:"term"`
 	// Value is any text that contains the value of a put, such as "SET k v", or string(bytes).
 	Value string `json:"value,omitempty"`
+	// Values takes the place of Value if the server puts several commands into one entry.
+	Values []string `json:"values,omitempty"`
 	// Deletes is the key of a delete.
 	Deletes string `json:"deletes,omitempty"`
 	// A membership change has all voters, or the one that it adds or removes.
@@ -136,7 +138,7 @@ func (r Raft) since(last *Raft) *Raft {
 }
 
 func (e *RaftEntry) equals(other *RaftEntry) bool {
-	return e.Term == other.Term && e.Value == other.Value && e.Deletes == other.Deletes &&
+	return e.Term == other.Term && e.Value == other.Value && slices.Equal(e.Values, other.Values) && e.Deletes == other.Deletes &&
 		e.Adds == other.Adds && e.Removes == other.Removes && slices.Equal(e.Members, other.Members) &&
 		slices.Equal(e.Outgoing, other.Outgoing) && slices.Equal(e.Learners, other.Learners)
 }

@@ -98,6 +98,7 @@ const besideMembers = {
 const ItemSchema = object({
   term: index('Its term.'),
   value: Type.Optional(text('Any text that contains the value of a put.')),
+  values: names('Instead of `value`: one such text for each put of a batch.'),
   deletes: Type.Optional(text('The key of a delete.')),
   members: names('The voters after a change.'),
   ...besideMembers,

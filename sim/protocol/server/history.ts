@@ -22,12 +22,26 @@ export interface EntrySemantics extends ValueSemantics {
 
 /**
  * A log entry without its index. A command has `data`, a membership change has `members`, which maps the old
- * configuration to the new one, and a no-op has neither.
+ * configuration to the new one, and a no-op has neither. `batches.ts` explains the last two fields.
  */
 export interface ViewedEntry {
   readonly term: number;
   readonly data?: string | undefined;
   readonly members?: ((before: Members) => Members) | undefined;
+  /** The `data` of each command, if the server has put several into this entry. */
+  readonly batch?: readonly (string | undefined)[];
+  /** In the no-op that stands for such an entry: how many commands follow it. */
+  readonly batchSize?: number | undefined;
+}
+
+const BATCH_NOTE = 'batch of ';
+
+/** Turns an entry of the simulator's disk back into what a view has shown. */
+export function viewedEntryFrom({ term, kind, data }: AdapterEntry): ViewedEntry {
+  // A stored change has `members` only if it takes effect when appended, but its `data` always lists them.
+  if (kind === 'configuration') return { term, members: () => parseMembersText(data ?? '') };
+  if (kind === undefined || data === undefined) return { term, data };
+  return { term, batchSize: Number(data.slice(BATCH_NOTE.length)) };
 }
 
 /** A configuration as the `data` of its entry: `0 1 2`, or with outgoing voters and learners `0 1 2/0 1/3`. */
@@ -36,7 +50,7 @@ export function membersText({ voters, outgoing = [], learners = [] }: Members): 
   return parts.map((ids) => [...new Set(ids)].sort((a, b) => a - b).join(' ')).join('/');
 }
 
-export function parseMembersText(text: string): Members {
+function parseMembersText(text: string): Members {
   const [voters, outgoing = [], learners = []] = text
     .split('/')
     .map((ids) => (ids === '' ? [] : ids.split(' ').map(Number)));
@@ -63,12 +77,17 @@ export class LogHistory {
   private checksum = 0;
   readonly members: Members;
   private membersIndex = 0;
+  /** The index that the server gives to the last entry. It is below `index` after a batch. */
+  serverIndex: number;
+  /** How many commands of the last batch are still to follow. */
+  private batchRest = 0;
   /** The cached result of `toSnapshot`. */
   private snapshot: AdapterSnapshot | undefined;
 
   private constructor(entry: AdapterEntry, members: Members, semantics: EntrySemantics) {
     this.entry = entry;
     this.startIndex = entry.index;
+    this.serverIndex = entry.index;
     this.members = members;
     this.semantics = semantics;
   }
@@ -84,6 +103,7 @@ export class LogHistory {
     const { checksum, configurationIndex } = fromAdapterSnapshot(snapshot);
     history.checksum = checksum;
     history.membersIndex = configurationIndex;
+    history.serverIndex = ExpectedStore.serverIndexIn(snapshot.extra) ?? index;
     history.snapshot = snapshot;
     return history;
   }
@@ -97,13 +117,16 @@ export class LogHistory {
   }
 
   /** Returns this history with one entry appended. Reuses `known` if it already is that result. */
-  extended({ term, data, members: change }: ViewedEntry, known?: LogHistory): LogHistory {
+  extended(
+    { term, data, members: change, batchSize }: ViewedEntry,
+    known?: LogHistory,
+  ): LogHistory {
     const changed = change && membersText(change(this.members));
-    const text = changed ?? data;
+    const text = batchSize === undefined ? (changed ?? data) : `${BATCH_NOTE}${batchSize}`;
     if (known?.previous === this && known.term === term && known.entry.data === text) return known;
     const entry: AdapterEntry = { index: this.index + 1, term };
-    if (text === undefined) entry.kind = 'no-op';
-    else entry.data = text;
+    if ((changed ?? data) === undefined) entry.kind = 'no-op';
+    if (text !== undefined) entry.data = text;
     if (changed !== undefined)
       Object.assign(entry, { kind: 'configuration', members: parseMembersText(changed) });
     const next = new LogHistory(entry, entry.members ?? this.members, this.semantics);
@@ -112,7 +135,15 @@ export class LogHistory {
     next.mirrored = fromAdapterEntry(this.checksum, entry, this.semantics.membersCountOnAppend);
     next.checksum = next.mirrored.checksum;
     next.membersIndex = changed === undefined ? this.membersIndex : entry.index;
+    next.serverIndex = this.serverIndex + (this.batchRest > 0 ? 0 : 1);
+    next.batchRest = batchSize ?? Math.max(0, this.batchRest - 1);
     return next;
+  }
+
+  /** Like `upTo`, for an index as the server counts it. */
+  upToServerIndex(index: number): LogHistory | undefined {
+    const last = this.after(index - 1).findLast(({ serverIndex }) => serverIndex === index);
+    return last?.batchRest === 0 ? last : undefined;
   }
 
   /** The prefixes of this history that end after `index`, shortest first: one for each known entry. */
@@ -172,7 +203,7 @@ export class LogHistory {
       configurationIndex: this.membersIndex,
       data,
       dataChecksum: dataChecksumOf(data),
-      extra: store.toText(),
+      extra: store.toText(this.serverIndex === this.index ? undefined : this.serverIndex),
     });
     return this.snapshot;
   }

@@ -2,7 +2,7 @@
 
 import { NOBODY } from '../../../core/index.ts';
 import type { Call, Status } from '../messages.ts';
-import { LogHistory, type EntrySemantics, parseMembersText } from './history.ts';
+import { LogHistory, type EntrySemantics, viewedEntryFrom } from './history.ts';
 import {
   entriesBetween,
   snapshotInstallWrite,
@@ -50,12 +50,8 @@ export class ServerMemoryTracker {
     this.empty = LogHistory.beginning(members, semantics);
     const base = LogHistory.beginning(members, semantics, snapshot);
     let last = base;
-    for (const { index, term, kind, data } of entries) {
-      // A stored change has `members` only if it takes effect when appended, but its `data` always lists them.
-      const change = { members: () => parseMembersText(data ?? '') };
-      if (index > base.index)
-        last = last.extended({ term, data, ...(kind === 'configuration' && change) });
-    }
+    for (const entry of entries)
+      if (entry.index > base.index) last = last.extended(viewedEntryFrom(entry));
     const compacted = (entries.at(0)?.index ?? base.index + 1) - 1;
     this.log = { last, snapshot: base, compacted };
     this.applied = base.index;

@@ -46,7 +46,13 @@ export class ExpectedStore {
     this.values.set(key, isCertain ? [value] : [...(this.values.get(key) ?? ['']), value]);
   }
 
-  toText(): string {
-    return JSON.stringify([[...this.values], [...this.sequences]]);
+  /** The text is part of a snapshot. After a batch, it also keeps the server's own index of that snapshot. */
+  toText(serverIndex?: number): string {
+    const parts = [[...this.values], [...this.sequences]];
+    return JSON.stringify(serverIndex === undefined ? parts : [...parts, serverIndex]);
+  }
+
+  static serverIndexIn(text = '[]'): number | undefined {
+    return (JSON.parse(text) as [unknown?, unknown?, number?])[2];
   }
 }

@@ -114,7 +114,7 @@ function parseMembers(given: KitItem | KitView, server: ServerHello): Members {
 }
 
 function viewedEntryOf(item: KitItem, server: ServerHello): ViewedEntry {
-  const { term, value, deletes, adds, removes } = item;
+  const { term, value, values = [], deletes, adds, removes } = item;
   if (item.members !== undefined && item.members.length > 0) {
     const members = parseMembers(item, server);
     return { term, members: () => members };
@@ -127,6 +127,13 @@ function viewedEntryOf(item: KitItem, server: ServerHello): ViewedEntry {
     const removed = parseServerNodeId(removes, 'removes', server);
     const others = ({ voters }: Members) => voters.filter((id) => id !== removed);
     return { term, members: (before) => withVoters(before, others(before), removed) };
+  }
+  if (values.length > 0) {
+    if (server.rpcs?.append !== undefined)
+      throw adapterFault(
+        'an entry of the adapter’s view has `values`, so the indexes in its messages cannot be checked: leave out `rpcs`',
+      );
+    return { term, batch: values.map(findPutData) };
   }
   return { term, data: deletes ? deleteEntryData(deletes) : findPutData(value ?? '') };
 }
