@@ -6,7 +6,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")"
 programs=(coaty-1.0.0 etcd-{3.5.4,3.6.0,3.7.0} hashicorp-1.8.0 jraft-1.4.1 kraft-4.4.0 libraft-0.15.0 microraft-0.9
   openraft-{0.9.26,0.10.0-alpha.37} pysyncobj-0.3.17 raft-rs-0.7.0 ratis-3.2.2)
 # Whole servers take minutes to build, so they are built only by name.
-servers=(etcd-server-{3.5.2,3.7.5})
+servers=(etcd-server-{3.5.2,3.7.5} jetstream-{2.12.1,2.15.4})
 
 usage() {
   cat <<'END'
@@ -94,11 +94,20 @@ build_go() {
     { echo 'left out: hashicorp/raft' >&2 && ! $strict; }
 }
 
+# build_server FOLDER VERSION [older]. An older release has a module file and a build tag of its own.
+build_server() {
+  wants "$1-$2" || return 0
+  local release=()
+  (($# == 2)) || release=(-modfile "$2.mod" -tags "simgo,v$2")
+  go run -C "$1" -trimpath whitewater/goroutines/simgo build -trimpath ${release[@]+"${release[@]}"} -o "../bin/$1-$2"
+}
+
 build_servers() {
-  wants etcd-server && has_go 'the etcd server' || return 0
-  local simgo=(go run -C etcd-server -trimpath whitewater/goroutines/simgo build -trimpath)
-  ! wants etcd-server-3.7.5 || "${simgo[@]}" -o ../bin/etcd-server-3.7.5
-  ! wants etcd-server-3.5.2 || "${simgo[@]}" -modfile 3.5.2.mod -tags simgo,v3.5.2 -o ../bin/etcd-server-3.5.2
+  wants etcd-server jetstream && has_go 'the etcd server and JetStream' || return 0
+  build_server etcd-server 3.7.5
+  build_server etcd-server 3.5.2 older
+  build_server jetstream 2.15.4
+  build_server jetstream 2.12.1 older
 }
 
 build_rust() {
