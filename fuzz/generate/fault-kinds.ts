@@ -154,6 +154,7 @@ const FAULT_GENERATORS: Readonly<Record<RandomFault, FaultGenerator>> = {
   'failing-calls': failingCalls,
   'thin-links': sequences.electingLeaderFirst(thinLinks),
   'client-links': faultyClientLink,
+  'crashes-in-pauses': sequences.crashesInPauses,
 };
 
 /** Whether the runs of an edition draw a kind. */

@@ -35,7 +35,7 @@ import { upgrades } from './deploy.ts';
 import { type Dice, drawExponentialGap, streamsOf } from './dice.ts';
 import { fillerRequest } from './filler-request.ts';
 import { canDoFault, drawsReads } from './fault-kinds.ts';
-import { busyPhases, largeStatePhase } from './fault-sequences/index.ts';
+import { busyPhases, crashesInPauses, largeStatePhase } from './fault-sequences/index.ts';
 import { withLeaderAndOptionalRepair } from './fresh-start.ts';
 import { goroutinePause } from './goroutine-pauses.ts';
 import { avoidsInvalidRequests, validPartOf } from './invalid-requests.ts';
@@ -78,8 +78,9 @@ const OVERLAPPABLE_WAIT = /^(settle|tick (?!1$)\d+)$/;
 /** While the leader is cut off, waits are split into steps of this many ticks, to notice a successor in time. */
 const SUCCESSOR_POLL_TICKS = 2;
 
-/** The phases of load without faults. A run begins with the first one that it has drawn. */
+/** The phases of load without other faults. A run begins with the first one that it has drawn. */
 const OPENING_PHASES = [
+  ['crashes-in-pauses', crashesInPauses],
   ['large-states', largeStatePhase],
   ['busy-phases', busyPhases],
 ] as const;
@@ -362,7 +363,9 @@ export class Generator implements RandomStream {
         this.missing.delete('steady-load');
         this.queue.push(steadyLoad);
       }
-      const pause = goroutinePause(world, this.seed, this.order.words, this.decisions, until);
+      const hasOwnPauses = this.isBusyPhase && this.openingPhase?.[0] === 'crashes-in-pauses';
+      const pause =
+        !hasOwnPauses && goroutinePause(world, this.seed, this.order.words, this.decisions, until);
       if (!this.isBusyPhase)
         this.queue.push(upgrades(world, this.seed, this.order, this.decisions));
       this.queue.push(pause, this.extraFault(world), this.fault(world), this.wait(world, until));
@@ -481,6 +484,8 @@ export class Generator implements RandomStream {
     // The busy phase comes first: it needs a healthy cluster, and some faults leave permanent damage.
     if (this.isBusyPhase && this.openingPhase !== undefined) {
       const [name, phase] = this.openingPhase;
+      if (name === 'crashes-in-pauses' && !canDoFault(world.raft.about, name, world.edition))
+        return null;
       this.onFault(name);
       this.missing.delete(name);
       this.hasOverlapped = true;

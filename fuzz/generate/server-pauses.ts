@@ -61,7 +61,7 @@ function longPause(): GeneratorStep {
   };
 }
 
-function placesOf({ raft }: World): string[] {
+export function placesOf({ raft }: World): string[] {
   return (raft.about.places ?? []).map(({ name }) => name);
 }
 

@@ -97,6 +97,7 @@ const FAULTS_BY_TOPIC: readonly (readonly [readonly string[], readonly RandomFau
     ['corruptEntry', 'corruptRecord', 'wipe', 'diskLoses', 'torn'],
     ['corruptions', 'damaged-records', 'wipes', 'lost-entries', 'torn-crashes'],
   ],
+  [['pauseGoroutines'], ['crashes-in-pauses']],
   [['callOperation'], ['own-operations']],
   [['attach'], ['read-only-peers', 'weak-sources']],
 ];

@@ -22,10 +22,11 @@ import {
   type Strictness,
 } from '../../sim/index.ts';
 import { type Dice, type RandomStreams, streamsOf } from '../generate/dice.ts';
+import { isDrawnFor, isInFaultModel } from '../generate/fault-kinds.ts';
 import { drawInitialLogs } from '../generate/initial-logs.ts';
 import { drawOldCode } from '../generate/deploy.ts';
 import { drawSettingValue } from '../generate/own-settings.ts';
-import { drawPace, type ProfileOverrides } from '../generate/profile.ts';
+import { drawPace, drawProfile, type ProfileOverrides } from '../generate/profile.ts';
 import { type Distribution, type Tuning, TUNINGS } from '../generate/tuning.ts';
 import { distinctSeedOf } from './distinct-seeds.ts';
 
@@ -82,9 +83,11 @@ export function specText(spec: RunSpec, about?: Implementation, oldCodeMax = 0):
   const staged = atStage(about ?? CORE.about, spec.stage);
   const excludes = (fault: ExcludableFault): boolean => excludesFault(staged, fault);
   const delays = about?.model?.electionTimeoutTicksMin ?? 0;
-  const timing = excludes('timing-faults')
-    ? { ...USUAL_TIMING, shortest: delays }
-    : drawTiming(dice, isFixed && tuning.fitsTimeouts, excludes('disk-faults'), about);
+  const timing = hasCrashesInPauses(spec, staged)
+    ? fineTiming(delays)
+    : excludes('timing-faults')
+      ? { ...USUAL_TIMING, shortest: delays }
+      : drawTiming(dice, isFixed && tuning.fitsTimeouts, excludes('disk-faults'), about);
   // The commands of a given log would mean nothing to a service.
   const lacksLogs =
     spec.service !== undefined ||
@@ -256,6 +259,24 @@ const USUAL_TIMING = { options: [], lines: [], heartbeat: 2 };
 const USUAL_TIMEOUT = 10;
 const CALM_PHASE_PERCENT = 20;
 const CALM_TICKS = [150, 300, 600];
+const FINE_TIMEOUT = 40;
+
+function hasCrashesInPauses(spec: RunSpec, about: Implementation): boolean {
+  const { profile, overrides, edition = NEWEST_EDITION } = spec;
+  const kind = 'crashes-in-pauses';
+  if (!isDrawnFor(about, kind, edition) || !isInFaultModel(about, kind)) return false;
+  const { faults } = drawProfile(drawingSeedOf(spec), [profile], 1, overrides, edition, about);
+  return faults.some(([{ name }]) => name === kind);
+}
+
+/**
+ * A server's timers keep their lengths, so with more ticks in an election timeout, each tick is shorter. A crash can then
+ * fall between two timers that would otherwise fire in one tick.
+ */
+function fineTiming(shortest: number): Timing {
+  const least = Math.max(shortest, FINE_TIMEOUT);
+  return { ...USUAL_TIMING, options: [`electionTimeout ${least}..${2 * least}`], shortest };
+}
 
 /**
  * Draws latencies and timeouts that still let elections succeed: a round trip and its disk writes fit into the

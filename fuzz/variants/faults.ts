@@ -22,7 +22,12 @@ import {
 } from './timeline.ts';
 
 /** The statements of one added fault. There are two if a disk is first slowed down, to get between its writes. */
-export type AddedFault = readonly { readonly point: InsertionPoint; readonly statement: string }[];
+export type AddedFault = readonly {
+  readonly point: InsertionPoint;
+  readonly statement: string;
+  /** Whether reports only count this statement. */
+  readonly isDetail?: boolean;
+}[];
 
 type FaultPlacement = readonly (readonly [InsertionPoint | null, string])[];
 

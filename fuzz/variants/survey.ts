@@ -17,6 +17,7 @@ import { streamsOf } from '../generate/dice.ts';
 import type { RecordedScript } from '../scenario/index.ts';
 import { isAssertion, withoutAssertion } from './assertions.ts';
 import { type AddedFault, FaultFinder } from './faults.ts';
+import { pausePoints } from './pauses.ts';
 import { distinctSteps } from './steps.ts';
 import { Timeline } from './timeline.ts';
 
@@ -100,9 +101,12 @@ export class FaultSurveyRun {
       return { outcome: 'skipped', reason: `its run cannot be written down: ${error.message}` };
     const dice = streamsOf(seed, 'variants')('times');
     const finder = new FaultFinder(stretches, this.run.scope.world, dice);
-    const points = distinctSteps(stretches)
-      .map((step) => ({ kind: step.kind, faults: finder.faultsAt(step) }))
-      .filter((point) => point.faults.length > 0);
+    const points = [
+      ...distinctSteps(stretches)
+        .map((step) => ({ kind: step.kind, faults: finder.faultsAt(step) }))
+        .filter((point) => point.faults.length > 0),
+      ...pausePoints(beginnings, this.run.scope.world, streamsOf(seed, 'variants')('pauses')),
+    ];
     if (verdict !== 'passed') return { outcome: 'failed', script, points };
     if (points.length > 0) return { outcome: 'passed', script, points };
     return { outcome: 'skipped', reason: 'no node does anything before its last statement ends' };

@@ -121,9 +121,11 @@ function byKind<T extends InjectionPoint>(points: readonly T[]): T[][] {
 }
 
 function faultText(fault: AddedFault): string {
-  return fault
+  const named = fault.filter(({ isDetail }) => isDetail !== true);
+  const text = named
     .map(({ statement, point }) => `\`${statement}\` in tick ${point.tick}`)
     .join(' and ');
+  return named.length === fault.length ? text : `${text} (${fault.length} added lines in all)`;
 }
 
 function withFault(script: RecordedScript, fault: AddedFault | null): Scenario {

@@ -8,7 +8,7 @@ import { slow } from '../setup/tier.ts';
 
 const resultOf = (lines: string) => runScenario(lines.replaceAll('; ', '\n')).tests[0];
 
-const ONLY_ON_ADAPTERS = ['own-operations', 'failing-calls', 'thin-links'];
+const ONLY_ON_ADAPTERS = ['own-operations', 'failing-calls', 'thin-links', 'crashes-in-pauses'];
 
 const POSSIBLE = RANDOM_FAULTS.filter((name) => !ONLY_ON_ADAPTERS.includes(name));
 
@@ -35,6 +35,7 @@ test.each([
   ['cluster of 1', 'partitions', 'needs at least 2 nodes'],
   ['cluster of 1', 'losses', 'needs at least 2 nodes'],
   ['cluster of 3', 'failing-calls', 'this Raft cannot have it'],
+  ['cluster of 3', 'crashes-in-pauses', 'this Raft cannot have it'],
 ])('`%s` fails with %s, and says why', (cluster, name, reason) => {
   const lines = `${cluster}; run random 60 ticks with crashes, ${name}`;
   const { verdict, failure } = resultOf(lines);

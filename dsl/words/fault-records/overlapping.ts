@@ -174,4 +174,16 @@ export const OVERLAPPING_FAULTS = {
     since: '3.0',
     nodesMin: 1,
   },
+  'crashes-in-pauses': {
+    help: 'Under steady writes, a server crashes while a goroutine waits, at its places in turn.',
+    family: 'nodes',
+    likelihood: 15,
+    weight: 1,
+    isSequence: true,
+    causes: ['crashes', 'clients'],
+    needs: ({ server, places = [] }: Implementation): boolean =>
+      server !== undefined && places.length > 0,
+    since: '3.0',
+    isDrawnOnlyIfPossible: true,
+  },
 } as const satisfies Record<string, FaultRecord>;

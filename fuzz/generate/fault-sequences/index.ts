@@ -1,6 +1,7 @@
 // Fault sequences: a few faults in a row that together reach states which single faults seldom do.
 
 export { busyPhases } from './busy-phases.ts';
+export { crashesInPauses } from './crashes-in-pauses.ts';
 export { overlappingOperations } from './crossed-operations.ts';
 export { damagedRecords } from './damaged-records.ts';
 export { degradedLeaders } from './degraded-leader.ts';

@@ -12,7 +12,7 @@ test('the default campaign has every situation, and each fault and operation in 
   const coverage = objectsIn(done).find(({ type }) => type === 'coverage');
   const kinds = Object.entries(coverage?.faults as Record<string, number>);
   // The built-in Raft has no operations of its own, and is no server.
-  const impossible = ['own-operations', 'failing-calls', 'thin-links'];
+  const impossible = ['own-operations', 'failing-calls', 'thin-links', 'crashes-in-pauses'];
   const drawn = RANDOM_FAULTS.filter((kind) => !impossible.includes(kind));
   expect(kinds.map(([kind]) => kind)).toEqual(drawn);
   expect(kinds.filter(([, runs]) => runs < 3)).toEqual([]);

@@ -241,7 +241,14 @@ test('a session that must reach every situation fails if one never occurs', () =
   expect(missingCoverageIn(settings, totals)).toEqual({
     missing: SITUATIONS.map(({ id }) => id),
     missingFaults: RANDOM_FAULTS.filter(
-      (fault) => !['own-operations', 'failing-calls', 'thin-links', 'client-links'].includes(fault),
+      (fault) =>
+        ![
+          'own-operations',
+          'failing-calls',
+          'thin-links',
+          'client-links',
+          'crashes-in-pauses',
+        ].includes(fault),
     ),
     reason: null,
   });
