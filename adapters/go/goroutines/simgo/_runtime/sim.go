@@ -5,7 +5,7 @@ package runtime
 
 import (
 	"internal/runtime/atomic"
-	_ "unsafe"
+	"unsafe"
 )
 
 var sim struct {
@@ -149,6 +149,9 @@ func SimWhyStuck() (goroutine uint64, isTooBig bool) { return sim.last, sim.isTo
 
 // SimHeap returns the bytes in use, with garbage.
 func SimHeap() uint64 { return gcController.heapLive.Load() }
+
+// simClear reports whether it has cleared a new object. Only Linux has one.
+var simClear func(start unsafe.Pointer, size uintptr) bool
 
 // simNext is SplitMix64.
 //
