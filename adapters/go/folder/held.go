@@ -5,9 +5,11 @@ package folder
 
 import (
 	"crypto/sha256"
-	"fmt"
+	"encoding/binary"
+	"encoding/hex"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -35,14 +37,17 @@ func Recall(digest string) (files Files, ok bool) {
 
 // hold returns the digest, which is the same for all files that differ only in their times.
 func (files Files) hold() string {
-	var text []byte
+	text := make([]byte, 0, 1024)
 	for _, e := range files {
-		text = fmt.Appendf(text, "%q %t %q %d %d ", e.Path, e.IsFolder, e.LinkTo, e.Size, len(e.content.blocks))
+		text = append(append(append(append(text, e.Path...), 0), e.LinkTo...), 0)
+		text = binary.AppendVarint(strconv.AppendBool(text, e.IsFolder), e.Size)
+		text = binary.AppendVarint(text, int64(len(e.content.blocks)))
 		for _, b := range e.content.blocks {
 			text = b.appendHash(text)
 		}
 	}
-	digest := fmt.Sprintf("%.16x", sha256.Sum256(text))
+	hash := sha256.Sum256(text)
+	digest := hex.EncodeToString(hash[:16])
 	if held.recent == nil || len(held.recent) >= generationImagesMax || held.bytes > generationBytesMax {
 		held.recent, held.older, held.bytes = map[string]Files{}, held.recent, 0
 	}
@@ -63,13 +68,23 @@ func Matches(patterns []string, name string) bool {
 	return false
 }
 
-// only keeps the files that match, and all folders. Without patterns, it keeps everything.
-func (files Files) only(patterns []string) Files {
-	if patterns == nil {
+// forRecovery keeps the RecoveryFiles, and all folders. Without patterns, it keeps everything.
+func (f *Folder) forRecovery(files Files) Files {
+	if f.options.RecoveryFiles == nil {
 		return files
 	}
-	isWanted := func(e entry) bool { return e.IsFolder || Matches(patterns, e.Path) }
+	isWanted := func(e entry) bool { return e.IsFolder || f.isForRecovery(e.Path) }
 	return slices.DeleteFunc(slices.Clone(files), func(e entry) bool {
 		return !isWanted(e) && !slices.ContainsFunc(files, func(link entry) bool { return link.LinkTo == e.Path && isWanted(link) })
 	})
+}
+
+// isForRecovery reports whether a path is among the RecoveryFiles.
+func (f *Folder) isForRecovery(name string) bool {
+	isMatch, isKnown := f.matches[name]
+	if !isKnown {
+		isMatch = Matches(f.options.RecoveryFiles, name)
+		f.matches[name] = isMatch
+	}
+	return isMatch
 }

@@ -6,8 +6,6 @@ package folder
 import (
 	"cmp"
 	"os"
-	"path/filepath"
-	"strings"
 	"time"
 )
 
@@ -26,25 +24,15 @@ type Options struct {
 // OpenPOSIX is Open with those rules. now is the time of the node's clock.
 func OpenPOSIX(image string, seed uint64, now time.Time, options Options) (*Folder, error) {
 	t := tree{isPOSIX: true, syncKeepsName: options.SyncKeepsName, limit: &serverLimit}
-	return create(&Folder{tree: t, options: options, changedAt: now}, image, seed)
+	return create(&Folder{tree: t, options: options, matches: map[string]bool{}, changedAt: now}, image, seed)
 }
 
-// Change comes before each change of what is at a path. file is the open file that it is made to, or nil.
-func (f *Folder) Change(now time.Time, path string, file os.FileInfo) (err error) {
+// Change comes before each change of a file or a name. file is the open file that it is made to, or nil.
+func (f *Folder) Change(now time.Time, file os.FileInfo) (err error) {
 	if f.hasRealTimes && !now.Equal(f.changedAt) {
 		err = f.refresh()
 	}
 	f.changedAt, f.hasRealTimes = now, true
-	// The next scan would miss a change after which the server sets the file's time back.
-	changed := f.root
-	for _, name := range strings.Split(strings.TrimPrefix(path, f.Path+"/"), "/") {
-		if changed != nil {
-			changed = changed.live[name]
-		}
-	}
-	if changed != nil {
-		changed.isUnchanged = false
-	}
 	for _, known := range f.known {
 		if file != nil && os.SameFile(known.info, file) {
 			known.truncated = max(known.truncated, known.synced.size-file.Size())
@@ -54,34 +42,35 @@ func (f *Folder) Change(now time.Time, path string, file os.FileInfo) (err error
 }
 
 // TimeOf turns the time that the system has for a file into the time of the node's clock.
-func (f *Folder) TimeOf(file os.FileInfo) time.Time {
-	if f.hasRealTime(file) {
+func (f *Folder) TimeOf(modTime time.Time) time.Time {
+	if f.isRealTime(modTime) {
 		return f.changedAt
 	}
-	return file.ModTime()
+	return modTime
 }
 
 // The clock of a node is decades behind the real one.
-func (f *Folder) hasRealTime(file os.FileInfo) bool {
-	return file.ModTime().Sub(f.madeAt).Abs() < 30*24*time.Hour
+func (f *Folder) isRealTime(modTime time.Time) bool {
+	return modTime.Sub(f.madeAt).Abs() < 30*24*time.Hour
 }
 
 // refresh reads the live names, and gives each file that has changed the time of the node's clock.
 func (f *Folder) refresh() error {
-	err := f.scan(f.Path)
+	err := f.update()
 	if err != nil || !f.isPOSIX {
 		return err
 	}
 	if f.madeAt.IsZero() {
-		f.madeAt = f.root.info.ModTime()
+		f.madeAt = f.root.modTime
 	}
 	walk(f.root, "", liveNames, func(path string, file *inode) {
-		file.modified = f.TimeOf(file.info).UnixNano()
-		if f.hasRealTime(file.info) {
-			err = cmp.Or(err, os.Chtimes(filepath.Join(f.Path, path), f.changedAt, f.changedAt))
+		if f.isRealTime(file.modTime) {
+			file.modTime = f.changedAt
+			err = cmp.Or(err, file.setTime(f.Path+"/"+path, f.changedAt))
 		}
+		file.modified = file.modTime.UnixNano()
 	})
-	f.hasRealTimes = false
+	f.hasRealTimes, f.isScanned = false, true // The journal has taken the new times for changes.
 	return err
 }
 

@@ -2,7 +2,10 @@
 
 package folder
 
-import "os"
+import (
+	"os"
+	"time"
+)
 
 // SeesSyncs says whether Watch can work in this build.
 const SeesSyncs = false
@@ -14,3 +17,7 @@ func Watch(func(os.FileInfo)) bool { return false }
 func NameTemporaries(func() string) {}
 
 func unmapBelow([]string) {}
+
+func hasUnseenWrites() bool { return true }
+
+func (*inode) setTime(path string, now time.Time) error { return os.Chtimes(path, now, now) }

@@ -28,20 +28,20 @@ const SeesSyncs = true
 
 // Watch calls synced after each sync, with its file or folder. A sync of everything has nil.
 func Watch(synced func(os.FileInfo)) bool {
-	report := func(path string) {
-		if info, err := os.Stat(path); err == nil {
+	report := func(info os.FileInfo, err error) {
+		if err == nil {
 			synced(info)
 		}
 	}
 	reportIf := func(isSync bool, descriptor uintptr) {
 		if isSync {
-			report(fmt.Sprint("/proc/self/fd/", descriptor))
+			report(infoOf(descriptor))
 		}
 	}
-	if syscall.SimCalled == nil {
-		timesShowWrites = true
-	}
-	syscall.SimCalled = func(trap, first, third, sixth uintptr) {
+	syscall.SimCalled = func(trap, first, third, fourth, fifth, sixth, result uintptr) {
+		if entered != nil {
+			entered.note(call{trap, first, third, fourth, fifth, sixth, result})
+		}
 		switch trap {
 		case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
 			reportIf(true, first)
@@ -53,12 +53,10 @@ func Watch(synced func(os.FileInfo)) bool {
 			reportIf(syncsEachWrite(third), third)
 		case syscall.SYS_SYNC, sysSyncfs:
 			synced(nil)
-		case syscall.SYS_MMAP, syscall.SYS_MPROTECT:
-			timesShowWrites = timesShowWrites && third&syscall.PROT_WRITE == 0
 		case syscall.SYS_MSYNC:
 			for _, m := range mappings() {
 				if third&syscall.MS_SYNC != 0 && m.start <= first && first < m.end {
-					report(m.path)
+					report(os.Stat(m.path))
 				}
 			}
 		}
@@ -71,10 +69,7 @@ func Watch(synced func(os.FileInfo)) bool {
 func NameTemporaries(next func() string) { os.SimName = next }
 
 // O_SYNC includes O_DSYNC.
-func syncsEachWrite(descriptor uintptr) bool {
-	flags, _, err := syscall.RawSyscall(syscall.SYS_FCNTL, descriptor, syscall.F_GETFL, 0)
-	return err == 0 && flags&syscall.O_DSYNC != 0
-}
+func syncsEachWrite(descriptor uintptr) bool { return flagsOf(descriptor)&syscall.O_DSYNC != 0 }
 
 type mapping struct {
 	start, end uintptr

@@ -14,19 +14,19 @@ func ActiveDisk() Disk { return Disk{active} }
 // IsBusy reports whether the kit itself is using the files.
 func (d Disk) IsBusy() bool { return d.files.isBusy }
 
-// Change comes before each change of what is at a path. file is the open file that it is made to, or nil.
-func (d Disk) Change(path string, file os.FileInfo) {
+// Change comes before each change of a file or a name. file is the open file that it is made to, or nil.
+func (d Disk) Change(file os.FileInfo) {
 	f := d.files
 	defer f.use()()
 	f.hasChanged = true
-	f.fail(f.folder.Change(time.Now(), path, file))
+	f.fail(f.folder.Change(time.Now(), file))
 }
 
 // NoteInjectedError says that a test has made a call fail for lack of space or of descriptors.
 func (d Disk) NoteInjectedError() { d.files.hasInjectedError = true }
 
 // TimeOf returns the time of a file by the node's clock.
-func (d Disk) TimeOf(file os.FileInfo) time.Time { return d.files.folder.TimeOf(file) }
+func (d Disk) TimeOf(file os.FileInfo) time.Time { return d.files.folder.TimeOf(file.ModTime()) }
 
 // Store is a write without a sync: of all changes if syncs are unseen, or else of some. It reports
 // whether there was anything to write.

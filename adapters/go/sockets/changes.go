@@ -76,7 +76,7 @@ func (n *node) beforeChange(file *os.File, next change) {
 	if file != nil && n.server.cutsPower() {
 		info, _ = file.Stat() // If this fails, so does the change.
 	}
-	n.files.disk.Change(next.path, info)
+	n.files.disk.Change(info)
 }
 
 // finishChanges ends a call. The node waits for a write-back as for a sync, so there is at most one

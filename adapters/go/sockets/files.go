@@ -23,7 +23,7 @@ type files struct {
 }
 
 func (f *files) realPath(name string) string {
-	if f.isOpening {
+	if f.isOpening || f.isKits(name) {
 		return name
 	}
 	if f.root == "" {
@@ -44,6 +44,11 @@ func (f *files) realPath(name string) string {
 		_ = os.Mkdir(f.root+"/tmp", 0o700) // Servers expect that it exists.
 	}
 	return f.root + name
+}
+
+// isKits reports whether the package folder uses this path, which then needs no check.
+func (f *files) isKits(name string) bool {
+	return f.root != "" && f.disk.IsBusy() && isBelow(name, f.root)
 }
 
 // A fileCopy is one of Server.Files.

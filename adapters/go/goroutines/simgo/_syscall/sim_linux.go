@@ -84,7 +84,7 @@ func (c *simCall) run(trap uintptr) (r1, r2 uintptr, err Errno) {
 	runtime_exitsyscall()
 	runtime.KeepAlive(c)
 	if SimCalled != nil && err == 0 {
-		SimCalled(trap, a[0], a[2], a[5])
+		SimCalled(trap, a[0], a[2], a[3], a[4], a[5], r1)
 	}
 	return
 }
