@@ -8,6 +8,7 @@ package sockets
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"math"
 	"net/http"
 	"strconv"
@@ -132,30 +133,56 @@ func (h *httpSide) endLine() (endsBody bool) {
 }
 
 func (h *httpSide) beginBody() {
-	head := bufio.NewReaderSize(bytes.NewReader(h.text), len(h.text))
+	head, isKnown := knownHeads[string(h.text)]
+	if !isKnown {
+		if len(knownHeads) == knownHeadsMax {
+			clear(knownHeads)
+		}
+		head = parseHead(h.text)
+		knownHeads[string(h.text)] = head
+	}
+	h.part, h.left = head.next, head.length
+	h.path, h.status = cmp.Or(head.path, h.path), cmp.Or(head.status, h.status)
+}
+
+// An httpHead is what the kit needs of the head of a request or a response.
+type httpHead struct {
+	next   httpPart
+	length int64
+	path   string
+	status int
+}
+
+// A node that cannot reach a peer sends the same heads again and again.
+var knownHeads = map[string]httpHead{}
+
+const knownHeadsMax = 1024
+
+func parseHead(text []byte) (head httpHead) {
+	reader := bufio.NewReaderSize(bytes.NewReader(text), len(text))
 	var encodings []string
-	h.part = inOtherProtocol
-	if bytes.HasPrefix(h.text, []byte("HTTP/1.")) {
-		response, err := http.ReadResponse(head, nil)
+	if bytes.HasPrefix(text, []byte("HTTP/1.")) {
+		response, err := http.ReadResponse(reader, nil)
 		if err != nil || response.StatusCode == http.StatusSwitchingProtocols {
-			return
+			return httpHead{next: inOtherProtocol}
 		}
-		h.left, encodings, h.status = response.ContentLength, response.TransferEncoding, response.StatusCode
+		head.length, encodings, head.status = response.ContentLength, response.TransferEncoding, response.StatusCode
 	} else {
-		request, err := http.ReadRequest(head)
+		request, err := http.ReadRequest(reader)
 		if err != nil || request.ProtoMajor != 1 {
-			return
+			return httpHead{next: inOtherProtocol}
 		}
-		h.left, encodings, h.path = request.ContentLength, request.TransferEncoding, request.URL.Path
+		head.length, encodings, head.path = request.ContentLength, request.TransferEncoding, request.URL.Path
 	}
 	switch {
 	case encodings != nil:
-		h.part = inChunkSize
-	case h.left == 0:
-		h.part = inHead
-	case h.left < 0: // It ends with the connection.
-		h.part, h.left = inBody, math.MaxInt64
+		head.next = inChunkSize
+	case head.length == 0:
+		head.next = inHead
+	case head.length < 0: // It ends with the connection.
+		head.next, head.length = inBody, math.MaxInt64
 	default:
-		h.part = inBody
+		head.next = inBody
 	}
+	return head
 }

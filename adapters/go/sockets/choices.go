@@ -98,11 +98,20 @@ func isCalledBy(prefix string) bool { return isCalledWithin(33, prefix) }
 // isCalledWithin looks only at the nearest callers, which is faster.
 func isCalledWithin(depth int, prefix string) bool {
 	counters := make([]uintptr, depth)
-	frames := runtime.CallersFrames(counters[:runtime.Callers(2, counters)])
-	for {
-		frame, hasMore := frames.Next()
-		if isFound := strings.HasPrefix(frame.Function, prefix); isFound || !hasMore {
-			return isFound
-		}
+	return slices.ContainsFunc(counters[:runtime.Callers(2, counters)], func(counter uintptr) bool {
+		return strings.HasPrefix(functionAt(counter), prefix)
+	})
+}
+
+// Only a node may use this map, because no two of their goroutines run at once.
+var functions = map[uintptr]string{}
+
+func functionAt(counter uintptr) string {
+	if !runtime.SimIsServer() {
+		return runtime.FuncForPC(counter - 1).Name()
 	}
+	if functions[counter] == "" {
+		functions[counter] = runtime.FuncForPC(counter - 1).Name()
+	}
+	return functions[counter]
 }

@@ -41,12 +41,13 @@ func refuseSocket(domain int) {
 
 func (system) Dial(ctx context.Context, _, to *net.TCPAddr) (net.SimConn, error) {
 	n := running()
+	if isCalledBy("net/http.(*Transport).dial") { // An HTTP request fails alike whether its dial fails or its connection.
+		return n.network.dial(ctx, to, false)
+	}
 	if c := n.network.rpcs.dialGRPC(to); c != nil {
 		return c, nil
 	}
-	// No message travels during Start. An HTTP request fails alike whether its dial fails or its connection.
-	needsHandshake := n.calls > 0 && !isCalledBy("net/http.(*Transport).dial")
-	return n.network.dial(ctx, to, needsHandshake)
+	return n.network.dial(ctx, to, n.calls > 0) // No message travels during Start.
 }
 
 func (system) Listen(at *net.TCPAddr) (net.SimListener, error) { return running().network.listen(at) }
