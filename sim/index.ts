@@ -363,6 +363,7 @@ export {
   withStageName,
 } from './common/declared/stage.ts';
 export { canAdapterFixSkip } from './common/declared/server-steps.ts';
+export { needsAllToForm } from './liveness/forming.ts';
 export { serverGaps, SHARED_CONNECTION_GAP } from './common/findings/server-gaps.ts';
 export { lastRefusalIn } from './host/last-refusal.ts';
 export { withDeclarationHint } from './common/declared/declarations.ts';

@@ -5,7 +5,9 @@ import {
   type Gap,
   type Implementation,
   type Lack,
+  needsAllToForm,
   SHARED_CONNECTION_GAP,
+  type World,
 } from '../../sim/index.ts';
 import type { Action } from '../syntax/ast.ts';
 import type { MessageFilter } from '../syntax/filter.ts';
@@ -52,6 +54,20 @@ export function sharedConnectionLack(test: TestCase, gaps: readonly Gap[]): Lack
     code: 'server-shared-connection',
     reason:
       'a message that the test holds or drops keeps others on its TCP connection from the server',
+  };
+}
+
+/** Set if the cluster has not formed, and cannot, because a node is down or cut off. */
+export function unformedLack(world: World): Lack | undefined {
+  const ids = world.nodes.map(({ id }) => id);
+  if (!needsAllToForm(world, ids)) return undefined;
+  const isAway = (id: number): boolean =>
+    !world.node(id).isLive || ids.some((other) => world.network.isCut(id, other));
+  if (!ids.some(isAway)) return undefined;
+  return {
+    code: 'server-not-formed',
+    reason:
+      'its cluster needs all voters to form, and the test stops or cuts off a node before that',
   };
 }
 

@@ -48,7 +48,12 @@ import { explanationOf } from '../results/explained.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
 import { RandomTally } from './random-tally.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from '../results/golden.ts';
-import { missedAimsOfFaults, sharedConnectionLack, unnamedRpcLack } from '../notes/missed-aims.ts';
+import {
+  missedAimsOfFaults,
+  sharedConnectionLack,
+  unformedLack,
+  unnamedRpcLack,
+} from '../notes/missed-aims.ts';
 import { RequestTracker } from './operations.ts';
 import type {
   Failure,
@@ -196,7 +201,7 @@ export class Outcome implements RunOutcome {
       problem.evidence === 'outcome'
         ? undefined
         : (unnamedRpcLack(test, world.raft.about) ?? sharedConnectionLack(test, world.notes.gaps));
-    const lack = problem.lack ?? this.operations.lack ?? unnamed;
+    const lack = problem.lack ?? this.operations.lack ?? unformedLack(world) ?? unnamed;
     const consequence = consequenceOfFailedLine(this.state, problem, finding, lack);
     if (consequence === 'skips' && lack) this.skip({ ...lack, line: at.line });
     else if (consequence === 'warns') warnOfFailedAssertion(this.state, at, problem);

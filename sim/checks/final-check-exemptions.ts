@@ -83,6 +83,11 @@ export const EXEMPTION_CONDITIONS: Readonly<Record<FinalCheckExemptionCode, Exem
       still: 'the final check applies to the nodes that have their data',
       proves: 'no-write/lost-data',
     },
+    'not-formed': {
+      still:
+        'a majority whose nodes have an entry recovers alone, and all voters together form the cluster',
+      proves: 'no-write/not-formed',
+    },
     'no-intact-majority': {
       still: 'the final check applies to the whole cluster',
       proves: 'no-write/no-intact-majority',

@@ -19,6 +19,7 @@ import { drawChance, type Salt, shuffle } from '../common/determinism/random.ts'
 import type { SimulatedHost } from '../node/simulated-host.ts';
 import type { World } from '../world/world.ts';
 import { noteFailedCopy } from './failed-copy.ts';
+import { needsAllToForm } from './forming.ts';
 
 /**
  * How the check ended. `impossible`: the nodes cannot be expected to recover, and `reason` says
@@ -104,7 +105,7 @@ function whyCannotRecoverAlone(world: World, ids: readonly NodeId[]): AppliedExe
   const unable = hosts.find((host) => !canServe(world, host));
   if (unable !== undefined) return { code: 'lost-data', detail: whyNodeCannotServe(unable) };
   const [missed] = configurationsWithoutQuorum(activeConfigurations(world, hosts), ids);
-  if (missed === undefined) return undefined;
+  if (missed === undefined) return whyNotFormed(world, ids);
   const { configuration, index, holder } = missed;
   const source =
     holder === null
@@ -112,6 +113,13 @@ function whyCannotRecoverAlone(world: World, ids: readonly NodeId[]): AppliedExe
       : `from entry ${index} of ${endpointName(holder)}`;
   const detail = `${endpointNames(ids)} ${ids.length === 1 ? 'is' : 'are'} no majority of the configuration ${configurationText(configuration)}, ${source}`;
   return { code: holder === null ? 'no-majority' : 'open-change', detail };
+}
+
+function whyNotFormed(world: World, ids: readonly NodeId[]): AppliedExemption | undefined {
+  const { voters } = world.checker.committedConfiguration.configuration;
+  if (voters.every((id) => ids.includes(id)) || !needsAllToForm(world, ids)) return undefined;
+  const detail = `too few of ${endpointNames(ids)} have an entry, and the adapter declares that the cluster needs all voters to form`;
+  return { code: 'not-formed', detail };
 }
 
 /** Whether a node runs or can be restarted, and has an undamaged disk. */

@@ -26,7 +26,7 @@ const OF_ONE_STEP: Record<string, readonly string[]> = {
 };
 
 /** These skip only `check … recover alone`, and never a step of the final check. */
-const OF_RECOVERY_ALONE = ['lost-data', 'no-intact-majority'];
+const OF_RECOVERY_ALONE = ['lost-data', 'not-formed', 'no-intact-majority'];
 
 const FINAL_RULES = RULES.filter(({ on }) => on.stalled ?? on.idledInJoint ?? on.leftWaiting);
 

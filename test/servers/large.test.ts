@@ -52,6 +52,19 @@ test.each([
   });
 });
 
+test.each([
+  { lines: 'crash 2; check 1.term > 99', formsWithAll: true, verdict: 'skipped' },
+  { lines: 'crash 2; check 1.term > 99', formsWithAll: false, verdict: 'failed' },
+  { lines: 'elect 0; tick 5; crash 2; check 1.term > 99', formsWithAll: true, verdict: 'failed' },
+])('with formsWithAll $formsWithAll, the suite’s `$lines` is $verdict', (given) => {
+  const lines = given.lines.replaceAll('; ', '\n');
+  const [parsed] = parseFile('large.raft', `fail on convention\ncluster of 3\n${lines}\n`).tests;
+  const server = viewedServer({ declares: { formsWithAll: given.formsWithAll } });
+  const raft = new Adapter(() => connectionTo(server));
+  const inSuite = { ...parsed, suite: { knownLines: [] } };
+  expect(runTest(inSuite, { raft }).verdict).toBe(given.verdict);
+});
+
 test('a twin gets the files only if its kit has forgotten their digest', () => {
   const starts: unknown[] = [];
   const raft = { role: 'follower', term: 7, vote: '', commit: 0, kept: 0, log: [] };

@@ -14,6 +14,7 @@ type Server struct {
 	Sessions     bool                         `json:"sessions,omitempty"`
 	InMemory     bool                         `json:"inMemory,omitempty"`
 	AnyValues    bool                         `json:"anyValues,omitempty"`
+	FormsWithAll bool                         `json:"formsWithAll,omitempty"`
 	FailingCalls []string                     `json:"failingCalls"`
 	FirstIndex   int                          `json:"firstIndex"`
 	IDs          [][]string                   `json:"ids"`

@@ -41,6 +41,7 @@ export const noWrite = rule({
     'equal-timeouts',
     'short-terms',
     'lost-data',
+    'not-formed',
     'no-intact-majority',
   ),
   on: {

@@ -21,6 +21,8 @@ export interface WholeServer {
   readonly takesOnlyWriteErrors?: boolean;
   /** Whether the adapter passes on any text as a value: see `isSentAsWritten`. */
   readonly anyValues?: boolean;
+  /** Whether the cluster needs all voters until a majority has an entry: see `needsAllToForm`. */
+  readonly formsWithAll?: boolean;
   /** The calls that its kit can make fail. */
   readonly failingCalls?: readonly FailingCall[];
   /** Whether `rpcs` names other RPCs but not InstallSnapshot, so that no filter can match it. */

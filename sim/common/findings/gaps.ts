@@ -61,6 +61,7 @@ export const EXEMPTION_REASONS = {
   'withheld-ticks':
     'a wiped node still follows a former leader, because the host has stopped its clock to keep it from campaigning',
   'lost-data': 'one of the nodes has lost its data, or is not part of the cluster',
+  'not-formed': 'the server needs all voters to form its cluster, and no majority has an entry yet',
   'no-intact-majority':
     'too few nodes are intact for a majority of every configuration that may count',
   'no-source': 'a read-only peer has no intact source, and knows no intact, running member',

@@ -43,6 +43,7 @@ export const ServerSchema = object(
     }),
     sessions: flag('The server applies a repeated request only once.'),
     inMemory: flag('The server stores nothing, so no node restarts.'),
+    formsWithAll: flag('The cluster needs all voters until a majority has an entry.'),
     anyValues: flag('`put` passes on any text as a value, and values may repeat.'),
     failingCalls: Type.Optional(
       Type.Array(failingCall, {

@@ -29,6 +29,7 @@ export function wholeServerOf(server: ServerHello, hello: Hello): WholeServer {
     inMemory,
     ...(takesOnlyWriteErrors && { takesOnlyWriteErrors }),
     ...(anyValues && { anyValues }),
+    ...(server.formsWithAll === true && { formsWithAll: true }),
     ...(server.failingCalls && { failingCalls: server.failingCalls }),
     ...(hasUnnamedSnapshots && { hasUnnamedSnapshots }),
   };

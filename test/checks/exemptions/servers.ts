@@ -34,6 +34,18 @@ export const SERVERS = {
       mistake: 'commits nothing after it has read the replies',
     },
   },
+  'no-write/not-formed': {
+    legal: {
+      lines: 'cluster of 3; check {0 1} recover alone',
+      library: viewedServer({ declares: { formsWithAll: true } }),
+    },
+    bug: {
+      lines: 'cluster of 3; elect 0; tick 5; check {0 1} recover alone',
+      library: viewedServer({ declares: { formsWithAll: true }, bug: 'waits for all' }),
+      options: { disabled: ['commit-progress'] },
+      mistake: 'still needs all voters once the cluster has formed',
+    },
+  },
   'term-not-durable/server-rejects': {
     legal: { lines: STALE_CANDIDATE, library: viewedServer({ rejectsBeforeSave: true }) },
     bug: {

@@ -1,0 +1,17 @@
+// A server may declare `formsWithAll`: its Raft group begins only while all voters run, and a voter with an empty
+// log cannot make a majority. The cluster has formed once a majority of the voters has an entry.
+
+import type { NodeId } from '../../core/index.ts';
+import { hasMajority } from '../common/majority.ts';
+import type { World } from '../world/world.ts';
+
+/** Whether the nodes `ids` still need the other voters to form the cluster. */
+export function needsAllToForm(world: World, ids: readonly NodeId[]): boolean {
+  if (world.raft.about.server?.formsWithAll !== true) return false;
+  const { configuration } = world.checker.committedConfiguration;
+  const hasEntry = (id: NodeId): boolean => {
+    const { core, disk } = world.node(id);
+    return (core?.log.lastIndex ?? disk.coveredIndex) > 0;
+  };
+  return !hasMajority(configuration, (id) => ids.includes(id) && hasEntry(id));
+}
