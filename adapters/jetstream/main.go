@@ -53,6 +53,8 @@ func main() {
 		Reads:         "local",
 		PerNode:       append(sharedVariables, releaseVariables...),
 		SyncKeepsName: true,
+		// The stream can be created only while all of its servers run.
+		FormsWithAll:  true,
 		Recover:       recoverLog,
 		RecoveryFiles: recoveryFiles,
 		Start:         start,

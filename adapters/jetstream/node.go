@@ -63,7 +63,7 @@ func start(host *sockets.Host) sockets.Node {
 // address, but counts the routes to learn the size of the cluster.
 func routesOf(host *sockets.Host) (routes []*url.URL) {
 	for _, id := range host.Voters {
-		routes = append(routes, &url.URL{Scheme: "nats", Host: routeAddress(min(id, host.ID))})
+		routes = append(routes, &url.URL{Scheme: "nats", Host: routeAddress(max(id, host.ID))})
 	}
 	return routes
 }
