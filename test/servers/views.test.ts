@@ -95,6 +95,18 @@ it.each([
   expect(outcomeOf(run(shape, lines))).toBe(outcome);
 });
 
+it.each([
+  ['committed', 'add 3; tick 20', 'passed'],
+  ['uncommitted', 'isolate 0; add 3; tick 3', 'other-entry-applied'],
+])('a server restarts with a %s configuration beyond its applied index', (_, change, outcome) => {
+  const shape = {
+    showsMembers: 'of the log',
+    contract: { configuration: 'apply' },
+    declares: { functions: ['change'] },
+  } satisfies Shape;
+  expect(outcomeOf(run(shape, `tick 9; ${change}; crash 0; restart 0; tick 20`))).toBe(outcome);
+});
+
 it('a test is skipped, and sends no tidier value than its line says', () => {
   const shape = { bug: 'cuts values at a space' } as const;
   for (const line of [UNTIDY, 'client "a b"'])

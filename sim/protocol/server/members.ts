@@ -28,6 +28,8 @@ export class ViewedMembers {
   private differsSince: number | undefined;
   /** The configuration in the last status, as a text. */
   private reported: string | undefined;
+  /** The entry whose configuration the node has started with, or 0. Undefined before its first view. */
+  private storedIndex: number | undefined;
 
   constructor(memory: ServerMemoryTracker, declared: Declarations, ioTicks: number) {
     this.memory = memory;
@@ -49,8 +51,11 @@ export class ViewedMembers {
       );
     const { status, log, applied } = this.memory;
     if (members === undefined || status === undefined) return;
-    const inEffect = semantics.membersCountOnAppend ? log.last : log.last.upTo(applied);
     const text = membersText(members);
+    this.storedIndex ??= semantics.membersCountOnAppend ? 0 : this.reportStored(text, out);
+    const inEffect = semantics.membersCountOnAppend
+      ? log.last
+      : log.last.upTo(Math.max(applied, this.storedIndex));
     const agrees = inEffect !== undefined && text === membersText(inEffect.members);
     this.differsSince = agrees || isMidUpdate ? undefined : (this.differsSince ?? ticks);
     const counts = agrees || ticks - (this.differsSince ?? Infinity) >= this.ioTicks;
@@ -58,5 +63,18 @@ export class ViewedMembers {
     if (out.status !== undefined || reported !== this.reported)
       out.status = counts ? { ...status, members } : status;
     this.reported = reported;
+  }
+
+  /**
+   * A durable state machine can keep a configuration that is ahead of the stored commit index. Returns the
+   * index of the unapplied entry that the node has started with, or 0. `other-entry-applied` checks that this
+   * entry is committed.
+   */
+  private reportStored(text: string, out: DerivedOutput): number {
+    const { log, applied } = this.memory;
+    const stored = log.last.after(applied - 1).find(({ members }) => membersText(members) === text);
+    if (stored === undefined || stored.index <= applied) return 0;
+    out.storedMembers = { index: stored.index, members: stored.members };
+    return stored.index;
   }
 }
