@@ -22,6 +22,7 @@ import {
   RemovalTrials,
   type ProgressTask,
 } from './trials.ts';
+import { tryKeepingNames } from './unnamed-file.ts';
 import { dependsOnSuiteLeniency } from '../run/suite-lines.ts';
 import { isSavedFile } from '../migrations/changed-runs.ts';
 import type { StatementContext } from '../syntax/statement-context.ts';
@@ -95,13 +96,13 @@ export function* findCause(
   });
   const again = yield* new RerunBudget(runner, Infinity).finish(original);
   if (again === null) return result;
-  const { failure } = again;
-  if (failure === undefined || again.hash !== result.hash) {
+  if (again.failure === undefined || again.hash !== result.hash) {
     const note = `no cause was searched for, because a further run ${endingText(again)}`;
     return { ...result, notes: [...result.notes, note] };
   }
   const obstacle = obstacleOf(original.scope.world);
   const ticks = limits.budget ?? BUDGET_TICKS;
+  const { failure, facts: ofFiles } = yield* tryKeepingNames(test, again.failure, runner, ticks);
   const kind = options.raft?.about.server === undefined ? 'adapter' : 'view';
   const perTick = WORK_PER_TICK[options.raft === undefined ? 'builtIn' : kind];
   const budget = new RerunBudget(
@@ -122,7 +123,7 @@ export function* findCause(
     ].filter(({ nodes = 0 }) => nodesMatchingWord('all', world).length > nodes),
   );
   const words = describeCause(findings, failure, obstacle);
-  const cause = { ...findings, ...words, facts: [...words.facts, ...hints] };
+  const cause = { ...findings, ...words, facts: [...ofFiles, ...words.facts, ...hints] };
   return { ...result, failure: { ...failure, cause } };
 }
 

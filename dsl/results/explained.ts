@@ -10,23 +10,24 @@ import {
   whyStalled,
   type CheckedWorld,
 } from '../../sim/index.ts';
-import type { Failure, Problem } from './result.ts';
+import type { Failure, Problem, UnnamedFile } from './result.ts';
 
 export function explanationOf(
   problem: Problem,
   hints: readonly string[],
   world: CheckedWorld,
   property?: PropertyId,
-): Pick<Failure, 'why' | 'reasons' | 'about' | 'symptom' | 'unexpected'> {
+): Pick<Failure, 'why' | 'reasons' | 'about' | 'symptom' | 'unexpected' | 'unnamedFile'> {
   const { symptom, unexpected, node = -1 } = problem;
   const given = problem.why ?? (problem.isOfCluster === true ? whyStalled(world) : []);
   const signs = world.nodes.flatMap(({ diagnostics }) => diagnostics.adapterSign ?? []).slice(0, 1);
   const reasons = typeof given === 'function' ? given() : given;
   // A rejected request can explain a lack of progress, but never a safety violation.
   const isOfProgress = property === undefined || property === 'convergence';
+  const unnamedFile = unnamedFileOf(world, property);
   const found = [
     ...signs,
-    ...missingFsyncHints(world, property),
+    ...missingFsyncHints(world, property, unnamedFile),
     ...(isOfProgress ? withLastRejection(reasons, world) : reasons),
     ...hints,
   ];
@@ -47,21 +48,44 @@ export function explanationOf(
     },
     ...(symptom === undefined ? {} : { symptom }),
     ...(unexpected === undefined ? {} : { unexpected }),
+    ...(unnamedFile && { unnamedFile }),
   };
+}
+
+/** Any failure can follow a crash that has lost a file. Before a crash, only a rule about durability sees the loss. */
+function unnamedFileOf(
+  { nodes }: CheckedWorld,
+  property: PropertyId | undefined,
+): UnnamedFile | undefined {
+  return nodes
+    .map(({ name, diagnostics }) => {
+      const present = isOfDurability(property) ? diagnostics.unnamedFile : '';
+      return { node: name, path: present || diagnostics.unnamedFileAtCrash };
+    })
+    .find(({ path }) => path !== '');
+}
+
+function isOfDurability(property: PropertyId | undefined): boolean {
+  return property === 'durable-promises' || property === 'commit-durability';
+}
+
+export function unnamedFileText({ node, path }: UnnamedFile): string {
+  return `${node} has synced ${sanitizedLine(path, 100)}, but not its folder`;
+}
+
+/** The search for the cause replaces this hint with the result of a rerun. */
+export function unnamedFileHint(file: UnnamedFile): string {
+  return `${unnamedFileText(file)}, so by POSIX a power cut may lose the file; the search for the cause tries whether that is why the test fails`;
 }
 
 function missingFsyncHints(
   { raft: { about }, nodes }: CheckedWorld,
   property: PropertyId | undefined,
+  unnamedFile: UnnamedFile | undefined,
 ): string[] {
   if (about.server === undefined || about.unseenSyncs !== undefined) return [];
-  if (property !== 'durable-promises' && property !== 'commit-durability') return [];
-  const unnamed = nodes.find(({ diagnostics }) => diagnostics.unnamedFile !== '');
-  if (unnamed !== undefined) {
-    return [
-      `${unnamed.name} has synced ${sanitizedLine(unnamed.diagnostics.unnamedFile, 100)}, but not its folder, so by POSIX a power cut may lose the file, which ext4 and XFS would keep: sync the folder too; if the test passes with \`SyncKeepsName: true\` in the adapter, that rule is the only cause`,
-    ];
-  }
+  if (!isOfDurability(property)) return [];
+  if (unnamedFile !== undefined) return [unnamedFileHint(unnamedFile)];
   if (nodes.some(({ disk }) => disk.term > 0 || disk.pending.length > 0)) return [];
   return [
     'no node would recover a term after a power cut: a file needs `fsync`, and a new or renamed file also needs a sync of its folder',

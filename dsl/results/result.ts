@@ -152,8 +152,17 @@ export interface Failure {
   readonly reportedAt?: ReportedAt;
   /** Present if a second run of the test differed from this one: how that run ended. */
   readonly secondRun?: { readonly verdict: Verdict; readonly ticks: number; readonly hash: string };
+  /** Present if a server may have failed because POSIX lets a power cut lose this file. */
+  readonly unnamedFile?: UnnamedFile;
   /** What `findCause` has found; absent without a search. */
   readonly cause?: Cause;
+}
+
+/** A file that a node has synced, but not the file's folder. */
+export interface UnnamedFile {
+  /** The node's name, such as `n0`. */
+  readonly node: string;
+  readonly path: string;
 }
 
 /** A statement, or an option of `cluster of`, that a failure depends on. */

@@ -150,6 +150,11 @@ export interface RaftFactory {
    * The cache hides nondeterminism in the implementation, so confirm results without it.
    */
   remembering?(): RaftFactory;
+  /**
+   * The same server in a process of its own, which the caller must end, as if its adapter declared
+   * `SyncKeepsName`. Undefined if its kit cannot do that.
+   */
+  keepingNames?(): RaftFactory | undefined;
   /** Ends the adapter's process, if there is one. The process starts again when it is needed. */
   end(): void;
 }

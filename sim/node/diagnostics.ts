@@ -98,6 +98,8 @@ class WritableDiagnostics {
   adapterSign: string | undefined = undefined;
   /** @internal A file that the server has synced, while its name is not durable. Empty if there is none. */
   unnamedFile = '';
+  /** @internal The same at the node's last crash that had such a file. */
+  unnamedFileAtCrash = '';
   lastRefusal: ServerError | undefined = undefined;
   /** By client: the last rejection that was no redirect. Replaced, never changed. */
   rejections: ReadonlyMap<number, Readonly<{ sequence: number; answer: Refusal }>> = NO_REJECTIONS;
@@ -133,6 +135,8 @@ class WritableDiagnostics {
 
   noteCrash(term: Term): void {
     this.termAtCrash = term;
+    if (this.unnamedFile !== '') this.unnamedFileAtCrash = this.unnamedFile;
+    this.unnamedFile = '';
   }
 
   noteRevival(revival: RemovedLeaderRestart): void {

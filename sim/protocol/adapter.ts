@@ -5,7 +5,7 @@ import type { Implementation, Raft, RaftFactory, PanicSurvival } from '../index.
 import { AdapterRaft } from './adapter-raft.ts';
 import { checkAnswer } from './check-answer.ts';
 import { AdapterFailure, type Connection } from './connection.ts';
-import { greet } from './greet.ts';
+import { greet, type HelloWishes } from './greet.ts';
 import { GuessBudget } from './guess-budget.ts';
 import { implementationOf } from './hello.ts';
 import type { Call, Hello } from './messages.ts';
@@ -32,6 +32,8 @@ export class Adapter implements RaftFactory {
   readonly hello: Hello;
   /** Starts a new process of the adapter. */
   readonly open: () => Connection;
+  private readonly amend: (hello: Hello) => Hello;
+  private readonly wishes: HelloWishes;
   private connection: Connection | null;
   private readonly isProcess: boolean;
   /** The sum of `Connection.received` over the connections that have ended. */
@@ -59,8 +61,10 @@ export class Adapter implements RaftFactory {
    * Opens the adapter and calls `hello`. `amend` can change the answer.
    * Errors: throws an `AdapterFailure` if there is no valid answer.
    */
-  constructor(open: () => Connection, amend = (hello: Hello) => hello) {
+  constructor(open: () => Connection, amend = (hello: Hello) => hello, wishes: HelloWishes = {}) {
     this.open = open;
+    this.amend = amend;
+    this.wishes = wishes;
     this.connection = withServerTranslation(open());
     this.isProcess = this.connection.received !== undefined;
     this.hello = amend(this.firstGreeting());
@@ -84,6 +88,17 @@ export class Adapter implements RaftFactory {
       return this.beginAt(root, survival);
     };
     return { about: this.about, begin, end: () => this.end() };
+  }
+
+  keepingNames(): RaftFactory | undefined {
+    try {
+      const other = new Adapter(this.open, this.amend, { syncKeepsName: true });
+      if (other.about.syncKeepsName === true) return other;
+      other.end();
+    } catch (error) {
+      if (!(error instanceof AdapterFailure)) throw error;
+    }
+    return undefined;
   }
 
   private get received(): number {
@@ -183,7 +198,7 @@ export class Adapter implements RaftFactory {
 
   private firstGreeting(): Hello {
     try {
-      return this.attempt(greet);
+      return this.attempt((connection) => greet(connection, this.wishes));
     } catch (error) {
       if (!this.mayRetryAfterKill(error)) throw error;
       this.connection = withServerTranslation(this.open());
@@ -202,7 +217,7 @@ export class Adapter implements RaftFactory {
     try {
       if (this.connection === null) {
         this.connection = withServerTranslation(this.open());
-        greet(this.connection);
+        greet(this.connection, this.wishes);
       }
       return make(this.connection);
     } catch (error) {

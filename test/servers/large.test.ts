@@ -1,7 +1,7 @@
 // What Whitewater adds for large servers: patches of files, checked replays, and declarations about files and stores.
 
 import { expect, test } from 'vitest';
-import { parseFile, runTest } from '../../dsl/index.ts';
+import { finished, parseFile, Runner, runTest } from '../../dsl/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import type { KitOutput } from '../../sim/protocol/schema/server.ts';
 import { KitNode, Rebuilds } from '../../sim/protocol/server/kit-node.ts';
@@ -165,4 +165,41 @@ test.each([
   expect(failure?.why.filter((line) => line.includes('wal/0, but not its folder'))).toHaveLength(
     count,
   );
+});
+
+/** The failure of a server whose vote is lost, after the search for its cause. `kept` is the server on ext4. */
+function withCause(kept: Shape | undefined) {
+  const create = () => {
+    let answer = viewedServer({ bug: 'vote not saved' })();
+    return (call: Call) => {
+      const keeps = kept !== undefined && 'syncKeepsName' in call;
+      if (keeps) answer = viewedServer(kept)();
+      const given = answer(call) as object;
+      if (keeps) return { ...given, syncKeepsName: true };
+      return call.call === 'start' ? { ...given, unnamed: 'wal/0' } : given;
+    };
+  };
+  const [one] = parseFile('large.raft', `cluster of 3\nelect 0\nclient foo\ntick 20\n`).tests;
+  const runner = new Runner({ raft: new Adapter(() => connectionTo(create)) });
+  return finished(runner.cause(one, runner.run(one))).failure!;
+}
+
+test.each<[string, Shape, RegExp[]]>([
+  ['passes', {}, [/^only POSIX’s stricter rule fails this test: n0 has synced wal\/0, /]],
+  ['fails alike', { bug: 'vote not saved' }, [/the test fails in the same way$/]],
+  [
+    'fails otherwise',
+    { bug: 'stores garbage' },
+    [/the test fails in another way: .* in its store/],
+  ],
+])('if the test %s once a sync keeps the name, that replaces the hint', (_, kept, facts) => {
+  const { why, reasons, cause } = withCause(kept);
+  expect(JSON.stringify([why, reasons])).not.toContain('wal/0');
+  expect(cause?.facts.filter(([label]) => label === 'files').map(([, text]) => text)).toEqual(
+    facts.map((fact): unknown => expect.stringMatching(fact)),
+  );
+});
+
+test('the hint stays if the kit cannot keep names on request', () => {
+  expect(withCause(undefined).why.join()).toContain('wal/0, but not its folder');
 });

@@ -1,10 +1,10 @@
 // Tests the Go kit's RPCs on one correct Raft with each transport:
 //
-//   npm run go-servers -- [--whole] [--runs N] [VARIANT... | pauses | habits | calm]
+//   npm run go-servers -- [--whole] [--runs N] [VARIANT... | pauses | habits | calm | posix]
 //
 // Each variant must pass a few tests, or with --whole the suite, and some random runs. A new process must
 // give the same hashes, and its planted bugs must be red. The projects stay in .whitewater/go-servers.
-// `pauses`, `habits` and `calm` are no variants: see pauses.ts, habits.ts and calm-bugs.ts.
+// `pauses`, `habits`, `calm` and `posix` are no variants: see pauses.ts, habits.ts, calm-bugs.ts and posix.ts.
 
 import assert from 'node:assert/strict';
 import { join, resolve } from 'node:path';
@@ -12,6 +12,7 @@ import { parseArgs } from 'node:util';
 import { checkCalmBugs } from './calm-bugs.ts';
 import { checkHabits } from './habits.ts';
 import { checkPauses } from './pauses.ts';
+import { checkPosixCause } from './posix.ts';
 import { buildProject, FIXTURES, simgo, whitewater } from './project.ts';
 import { BUGS, type Variant, VARIANTS } from './variants.ts';
 
@@ -22,13 +23,17 @@ const { values, positionals } = parseArgs({
 
 for (const name of positionals.length > 0
   ? positionals
-  : [...Object.keys(VARIANTS), 'pauses', 'habits', 'calm']) {
+  : [...Object.keys(VARIANTS), 'pauses', 'habits', 'calm', 'posix']) {
   if (name === 'pauses') {
     checkPauses(values.whole);
     continue;
   }
   if (name === 'calm') {
     checkCalmBugs();
+    continue;
+  }
+  if (name === 'posix') {
+    checkPosixCause();
     continue;
   }
   if (name === 'habits') {

@@ -215,7 +215,10 @@ type Call struct {
 	Failing    []Failing      `json:"failing"`
 	Name       string         `json:"name"`
 	Value      int            `json:"value"`
-	Server     *ServerCall    `json:"-"`
+
+	// SyncKeepsName is in the hello of a rerun that tries whether a failure needs POSIX's stricter rule.
+	SyncKeepsName bool        `json:"syncKeepsName"`
+	Server        *ServerCall `json:"-"`
 }
 
 // Setting is the value of one of the library's own settings in the call start.

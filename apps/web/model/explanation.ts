@@ -174,7 +174,7 @@ export function explain(
   // The headline has an invariant's name, and the story its sentence.
   const isTold = failure.isOfService === true && failure.observed === failure.message;
   const evidence = request === undefined ? ['why'] : [];
-  const trials = ['tried', 'compare', 'hint'];
+  const trials = ['tried', 'files', 'compare', 'hint'];
   const factsWhere = (isWanted: (label: string) => boolean): Fact[] =>
     facts
       .filter(([label]) => isWanted(label))

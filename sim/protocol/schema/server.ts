@@ -209,7 +209,9 @@ export const KIT_ANSWERS = {
     patchesFiles: flag(
       'A state that begins with a line end continues the node’s last `write.state`, or else that of its `start`. A twin’s `start` has `digest` instead of `state`, unless the kit refuses that.',
     ),
-    syncKeepsName: flag('The sync of a file also makes its name durable.'),
+    syncKeepsName: flag(
+      'The sync of a file also makes its name durable. The call can have this field too, to ask for that.',
+    ),
     threads: flag('The server may have threads, which the kit runs one at a time.'),
   }),
   other: object(output),

@@ -31,7 +31,7 @@ export function causeLines(failure: Failure, replay: Replay | null, look: Report
   const facts: LabelledReportLine[] = [
     ...causes,
     ...(blame === undefined ? [] : [['tried', blame] as const]),
-    ...cause.facts.filter(([label]) => label === 'compare' || label === 'hint'),
+    ...cause.facts.filter(([label]) => ['files', 'compare', 'hint'].includes(label)),
   ];
   const lines = renderFacts(facts, columns, style, width);
   // If the cause is inside a `run random`, only shrinking can locate it, so suggest `shrink`.
