@@ -136,11 +136,9 @@ func membersAt(peer int) (ids []int) {
 	return ids
 }
 
-func (n *node) isStopping() bool { return isClosed(n.server.StoppingNotify()) }
-
-func isClosed(signal <-chan struct{}) bool {
+func (n *node) isStopping() bool {
 	select {
-	case <-signal:
+	case <-n.server.StoppingNotify():
 		return true
 	default:
 		return false

@@ -7,8 +7,10 @@ package main
 import (
 	"context"
 	"errors"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/version"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 
@@ -21,12 +23,15 @@ const clientAddress = "passthrough:///localhost:2379"
 // As etcdctl does by default, the operator gives up after this time.
 const operatorTimeout = 5 * electionTimeout
 
-var errNotServing = errors.New("the server does not serve clients: it has not joined its cluster yet, or has left it")
+var (
+	errNotRunning = errors.New("the server does not run: it has not joined its cluster yet, or has left it")
+	errNoVersion  = errors.New("the cluster has not agreed on its version yet")
+)
 
-// call makes one request. etcd reads none until it has published its name through the log.
+// call makes one request. It waits while etcd reads none, which lasts until etcd has published its name through the log.
 func (n *node) call(ctx context.Context, method string, request, response any) error {
-	if n.server == nil || !isClosed(n.server.ReadyNotify()) || n.isStopping() {
-		return errNotServing
+	if n.server == nil || n.isStopping() {
+		return errNotRunning
 	}
 	if n.client == nil {
 		n.client = must(newClient(clientAddress, grpc.WithTransportCredentials(insecure.NewCredentials())))
@@ -63,11 +68,23 @@ func (n *node) change(c sockets.Change) error {
 	case !c.Adds:
 		return n.call(ctx, "Cluster/MemberRemove", &pb.MemberRemoveRequest{ID: memberID(c.ID)}, &pb.MemberRemoveResponse{})
 	case n.server == nil:
-		return errNotServing
+		return errNotRunning
+	}
+	// A member that is added before this can never start. With etcd's defaults, StrictReconfigCheck prevents that.
+	for !n.knowsVersion() {
+		if time.Sleep(heartbeat / 10); ctx.Err() != nil {
+			return errNoVersion
+		}
 	}
 	// The handler of MemberAdd only derives an id from the clock, and then makes this call. A view needs fixed ids.
 	_, err := n.server.AddMember(ctx, *memberOf(c.ID))
 	return err
+}
+
+// knowsVersion is false until a leader has heard from all members. Until then, the cluster's version is nil or 3.0.
+func (n *node) knowsVersion() bool {
+	known := n.server.ClusterVersion()
+	return known != nil && version.Cluster(known.String()) == version.Cluster(version.Version)
 }
 
 func (n *node) snapshot() {
