@@ -42,7 +42,7 @@ func main() {
 				IDs:           "never-reused",
 				FirstEntry:    "members",
 				Joiners:       "empty",
-				RemovedLeader: "steps-down",
+				RemovedLeader: "steps-down-later", // It stops a second after it has applied its removal.
 				RemovedNodes:  "stopped-by-host",
 			},
 		},

@@ -5,6 +5,7 @@ package main
 // Starts one etcd server, as its operator would.
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -102,19 +103,34 @@ func (logFilter) Write(line []byte) (int, error) {
 
 // join starts the server once a peer lists it as a member, with the list of that peer.
 func (n *node) join() {
+	for {
+		err := n.run(n.awaitListing())
+		if err == nil {
+			return
+		}
+		fmt.Println("cannot join:", err)
+		time.Sleep(electionTimeout)
+	}
+}
+
+// awaitListing asks all peers side by side, so that a silent one delays nothing.
+func (n *node) awaitListing() []int {
 	// A member that was added since the cluster began has a lower number than this node.
 	peers := max(n.host.ID, slices.Max(n.host.Voters)+1)
-	for peer := 0; ; peer = (peer + 1) % peers {
-		time.Sleep(heartbeat / 2)
-		if members := membersAt(peer); slices.Contains(members, n.host.ID) {
-			err := n.run(members)
-			if err == nil {
-				return
+	found := make(chan []int, peers)
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	for peer := range peers {
+		go func() {
+			for time.Sleep(time.Duration(peer+1) * heartbeat / 2); ctx.Err() == nil; time.Sleep(time.Duration(peers) * heartbeat / 2) {
+				if members := membersAt(peer); slices.Contains(members, n.host.ID) {
+					found <- members
+					return
+				}
 			}
-			fmt.Println("cannot join:", err)
-			time.Sleep(electionTimeout)
-		}
+		}()
 	}
+	return <-found
 }
 
 // membersAt returns nothing if the peer does not answer.

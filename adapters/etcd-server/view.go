@@ -89,6 +89,10 @@ func (n *node) store() map[string]string {
 	if n.server == nil || n.isStopping() {
 		return nil
 	}
+	// After a restart, or from a restarted leader's snapshot, the store is ahead. etcd then skips entries up to here.
+	if sockets.Field[interface{ ConsistentIndex() uint64 }](n.server, "consistIndex").ConsistentIndex() > n.server.AppliedIndex() {
+		return nil
+	}
 	if kv := n.server.KV(); n.copied == nil || kv.Rev() != n.revision {
 		found, err := kv.Range(context.Background(), []byte{0}, []byte{}, rangeOptions{}) // all keys
 		if err != nil {
