@@ -97,6 +97,8 @@ export type Notice =
   | { readonly kind: 'no-store' }
   /** A server cannot read a message, because another one on its TCP connection is late or lost. */
   | { readonly kind: 'unread' }
+  /** With this message, a server can also read later ones that have waited behind it on its TCP connection. */
+  | { readonly kind: 'read-waiting' }
   /** A server's view or message is legal only under the named exemption. */
   | {
       readonly kind: 'exempt';
@@ -228,6 +230,8 @@ export interface Library {
   };
   /** The parts of the node's mirrored state that Whitewater supplied, and the library did not report. */
   standIns?(node: NodeView): StandIns;
+  /** @internal Whether such a notice is pending. The checks hear of a delivery before its notices are taken. */
+  hasNotice(node: NodeView, kind: Notice['kind']): boolean;
   /** Returns and clears the node's pending notices. */
   takeNotices(node: Node): readonly Notice[];
   /** @internal Returns and clears the answers that a server has given its clients. */

@@ -136,6 +136,8 @@ export function handleLibraryNotices(
         world.noteGap(SHARED_CONNECTION_GAP);
         world.checks.commitStalls.couldNotRead(host.id);
         break;
+      case 'read-waiting':
+        break;
       case 'exempt':
         world.checks.rules.exempt(notice.name);
         break;

@@ -330,6 +330,8 @@ function libraryOf(adapter: Adapter, { ownNames }: ClusterExtent): Library {
     getsNoTicks: isWipedNodeFrozen,
     own: { names: ownNames, valueOf: (node, name) => asMirrored(node).mirror.own.get(name) ?? '' },
     standIns: (node) => standInsOf(node as MirroredNode),
+    hasNotice: (node, kind) =>
+      (node as MirroredNode).mirror.notices.some((one) => one.kind === kind),
     takeNotices(node) {
       const { mirror } = asMirrored(node);
       const { notices } = mirror;

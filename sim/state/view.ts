@@ -18,7 +18,7 @@ import type { KnownBugs } from './known-bugs.ts';
 import type { Notes } from './notes.ts';
 import type { MayBeStrained } from './strain.ts';
 import type { Service } from '../service/service.ts';
-import type { Stored } from '../common/library.ts';
+import type { Notice, Stored } from '../common/library.ts';
 
 /** A node with its host. Only `observed`, in which the checks keep their own records, can be changed. */
 export interface HostView extends ReadOnly<Omit<SimulatedHost, 'observed' | 'shipped'>> {
@@ -35,6 +35,8 @@ interface LibraryView {
   stored(node: ReadOnly<Node>): ReadOnly<Stored>;
   unheardTicks(node: ReadOnly<Node>): number;
   standIns?(node: NodeView): StandIns;
+  /** @internal */
+  hasNotice(node: NodeView, kind: Notice['kind']): boolean;
 }
 
 /** A world, for those who watch it. They may also report what they find, and nothing else. */

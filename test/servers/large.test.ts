@@ -203,3 +203,14 @@ test.each<[string, Shape, RegExp[]]>([
 test('the hint stays if the kit cannot keep names on request', () => {
   expect(withCause(undefined).why.join()).toContain('wal/0, but not its folder');
 });
+
+test.each([
+  ['is dead', 'crash 1; restart 1', 'passed'],
+  ['works', 'tick', 'follower-heeds-candidate'],
+])('a follower heeds a candidate while its leader’s connection %s', (_, fault, outcome) => {
+  const withCheckQuorum = (answer: KitOutput, { call }: Call) =>
+    call === 'hello' ? { ...answer, fixed: { checkQuorum: true } } : answer;
+  const lines = `tick 5; ${fault}; clock 1 runs 1%; cut 0 <-> 2; tick until 1.term > 1; no convergence`;
+  const { warnings = [], failure } = run(lines, withCheckQuorum, { hasStreams: true });
+  expect(failure?.finding?.rule ?? warnings.at(0)?.rule ?? 'passed').toBe(outcome);
+});

@@ -43,6 +43,7 @@ export type Bug =
   | 'stores another term'
   | 'votes twice'
   | 'keeps leading'
+  | 'obeys old leaders'
   | 'waits for all'
   | 'heeds removed nodes'
   | 'no no-op'
@@ -178,7 +179,8 @@ export class Raft {
       name === 'vote' && ((hasLease && !this.design.waitsOutLease) || this.isDisruptive(request));
     if (!isIgnored) this.see(request.term, name === 'vote' && this.design.rejectsBeforeSave);
     if (name !== 'vote' && this.isUnsaved) this.save();
-    let ok = request.term === this.term && !isIgnored;
+    const isObeyed = name === 'append' && this.has('obeys old leaders');
+    let ok = (request.term === this.term || isObeyed) && !isIgnored;
     if (ok && name === 'timeoutNow') this.campaign();
     else if (ok) ok = name === 'vote' ? this.grant(request) : this.follow(request);
     const term = this.design.repliesWithOldTerm ? before : this.term;

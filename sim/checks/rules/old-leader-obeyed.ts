@@ -30,6 +30,10 @@ export const oldLeaderObeyed = rule({
       when: 'the node leads, and may do its own work in any call',
       still: 'it only commits, or appends entries of its own term',
     },
+    'waiting-messages': {
+      when: 'later messages have waited behind that request on its TCP connection, so the server reads them with it',
+      still: 'an old request that is read alone changes nothing',
+    },
   },
   on: {
     readOldRequest(check, host, node, term) {
@@ -40,6 +44,8 @@ export const oldLeaderObeyed = rule({
       for (const { fact, words, isOwn, follows } of effectsOf(check.world, node)) {
         if (leads && isOwn) check.exempt('own-work');
         else if (holdUp && check.ledger.backlog.hasRequest(id, follows)) check.exempt(holdUp);
+        else if (check.world.raft.library?.hasNotice(node, 'read-waiting'))
+          check.exempt('waiting-messages');
         else
           return check.fail(id, {
             ...(fact === 'entries' &&

@@ -37,17 +37,21 @@ export class RpcTranslator {
     this.streams = new StreamRpcs(server);
   }
 
-  /** Records what an incoming message shows about its sender, and returns the body to deliver, and whether its stream keeps it from the server. */
+  /**
+   * Records what an incoming message shows about its sender. Returns the body to deliver, and whether its stream
+   * lets the server read nothing, or more than this message.
+   */
   receive({ body, from, term, history, leads, request, place }: RpcEnvelope): {
     body: unknown;
-    isUnread: boolean;
+    notice: 'unread' | 'read-waiting' | undefined;
   } {
+    const freesOthers = place !== undefined && this.streams.holdsUpAnother(place);
     const isUnread = place !== undefined && this.streams.receive(from, place);
     this.memory.heardTerm = Math.max(this.memory.heardTerm, term);
     if (history !== undefined) this.memory.noteHistory(history);
     if (request !== undefined) this.unanswered.set(`${from} ${request.id}`, request.description);
     if (leads !== undefined) this.memory.noteLeader(from, leads, request?.description);
-    return { body, isUnread };
+    return { body, notice: isUnread ? 'unread' : freesOthers ? 'read-waiting' : undefined };
   }
 
   /** Records the loss of one of this node's messages, and returns its body. */

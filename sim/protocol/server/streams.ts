@@ -75,6 +75,12 @@ export class StreamRpcs {
     return place.position >= inbox.next;
   }
 
+  /** Whether the server reads this message next, and another one has arrived behind it. Ask before `receive`. */
+  holdsUpAnother({ connection, position }: StreamPlace): boolean {
+    const inbox = this.inboxes.get(connection);
+    return inbox?.next === position && inbox.early.some((one) => one.position === position + 1);
+  }
+
   lose({ connection }: StreamPlace): void {
     this.broken.add(connection);
   }

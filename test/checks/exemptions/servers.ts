@@ -12,7 +12,26 @@ const STALE_CANDIDATE =
 const lateReply = (ticks: number) =>
   `fail on convention; cluster of 3; elect 0; tick 5; pause 2; delay next append-response from 1 by ${ticks}; client a; tick 150; resume 2`;
 
+/** n0 leads term 1, and its next request holds up its connection to n2. */
+const HELD_UP =
+  'fail on convention; cluster of 3; no convergence; clock {1 2} runs 1%; tick until one leader; tick 5; delay next append-request from 0 to 2 by 150';
+/** n2 enters term 3 unheard. */
+const LONE_CAMPAIGN = 'cut 2 -> {0 1}; clock 2 runs 100%; tick until 2.term is 3; clock 2 runs 1%';
+const N1_LEADS =
+  'clock 0 runs 1%; clock 1 runs 100%; tick until 1 is leader; tick 3; clock 1 runs 1%';
+
 export const SERVERS = {
+  'old-leader-obeyed/waiting-messages': {
+    legal: {
+      lines: `${HELD_UP}; tick 3; ${N1_LEADS}; ${LONE_CAMPAIGN}; clock 0 runs 100%; tick 150`,
+      library: viewedServer({ hasStreams: true }),
+    },
+    bug: {
+      lines: `${HELD_UP}; client 1 sends a to 0; tick until 0 has a; crash 0; ${LONE_CAMPAIGN}; tick 150`,
+      library: viewedServer({ hasStreams: true, bug: 'obeys old leaders' }),
+      mistake: 'takes the entries of an earlier term',
+    },
+  },
   'leader-adopts-term/during-write': {
     legal: { lines, library: server(stepsDownAt('written')) },
     bug: { lines, library: server(stepsDownAt('stop')), mistake: 'still leads after the write' },

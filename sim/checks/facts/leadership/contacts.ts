@@ -120,7 +120,7 @@ export class Contacts extends FactTracker {
   heardLeader(host: HostView, node: NodeView, term: Term): void {
     if (term !== this.term || term !== node.currentTerm) return;
     const contact = this.contacts[host.id];
-    const isPlain = !this.hasRpcs && !isBlockedByWrite(this.world, host);
+    const isPlain = !this.hasRpcs && !isBlockedByWrite(this.world, host) && !this.isUnread(node);
     const hearing = isPlain ? 'heard' : leaderRequestOutcome(this.world, host, node);
     if (hearing === 'heard') contact.heardAt = host.clock.ownTicks;
     else if (hearing === 'rejected') contact.rejectedAt = host.clock.ownTicks;
@@ -132,13 +132,18 @@ export class Contacts extends FactTracker {
       interruptContact(this.contacts[packet.to]);
   }
 
-  answered(host: HostView, _node: NodeView, by: NodeId, term: Term, response?: PeerResponse): void {
+  answered(host: HostView, node: NodeView, by: NodeId, term: Term, response?: PeerResponse): void {
     // A leader that learns of a later term may step down without entering it.
     if (term > this.term && host.id === this.leader) this.isOutdated = true;
-    if (term !== this.term || host.id !== this.leader) return;
+    if (term !== this.term || host.id !== this.leader || this.isUnread(node)) return;
     if (this.hasRpcs) this.noteResponse(host, this.contacts[by], response);
     else if (!isBlockedByWrite(this.world, host))
       this.contacts[by].answeredAt = host.clock.ownTicks;
+  }
+
+  /** Whether the message that a server has just got stays on its TCP connection, which is held up or dead. */
+  private isUnread(node: NodeView): boolean {
+    return node.isMirror === true && this.world.raft.library?.hasNotice(node, 'unread') === true;
   }
 
   private noteResponse(host: HostView, contact: LeaderContact, response?: PeerResponse): void {
