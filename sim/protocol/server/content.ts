@@ -1,5 +1,7 @@
 // Finds fields and names in the JSON of an RPC, wherever a server's own format has put them.
 
+import { remembered } from './remembered.ts';
+
 const DEPTH_MAX = 4;
 /** The keys that servers give to the field that says what a message is, as `looseName` spells them. */
 const TYPE_KEY =
@@ -9,9 +11,8 @@ const CALL_ID_KEY =
   /^(request|req|msg|message|call|rpc|correlation)?(id|seq)$|^(sequence|seqno|(in)?replyto)$/;
 const RAFT_WORD = /vote|append|snapshot|timeout/i;
 
-export function looseName(name: string): string {
-  return name.replaceAll(/[_-]/g, '').toLowerCase();
-}
+export const looseName = remembered((name) => name.replaceAll(/[_-]/g, '').toLowerCase());
+const keysOf = remembered((path): readonly string[] => path.split('.'));
 
 /** Undefined if the text is no JSON. */
 export function parsedJson(text: string): unknown {
@@ -24,7 +25,7 @@ export function parsedJson(text: string): unknown {
 
 /** The value at a path such as `args.term`, in the first of `layers` that has one. */
 export function valueAt(layers: readonly unknown[], path: string): unknown {
-  const keys = path.split('.');
+  const keys = keysOf(path);
   for (const layer of layers) {
     const value = keys.reduce(propertyByLooseName, layer);
     if (value !== undefined) return value;
@@ -45,7 +46,7 @@ function propertyByLooseName(owner: unknown, name: string): unknown {
  * A message of a bare stream and the payloads that it wraps, outermost first. A payload is an object, or its
  * JSON as a text. Lists are entries, except for the message itself and for the `params` of JSON-RPC.
  */
-export function layersOf(text: string): object[] {
+export const layersOf = remembered((text): readonly object[] => {
   const layers: object[] = [];
   let level = [parsedJson(text)].filter(isObject);
   for (let depth = 0; depth < DEPTH_MAX && level.length > 0; depth++) {
@@ -53,7 +54,7 @@ export function layersOf(text: string): object[] {
     level = level.flatMap((layer) => Object.entries(layer).flatMap(payloadsIn));
   }
   return layers;
-}
+});
 
 function payloadsIn([key, value]: [string, unknown]): object[] {
   if (Array.isArray(value)) return key === 'params' ? [value] : [];

@@ -5,6 +5,7 @@ import { AdapterFailure, adapterFault } from '../connection.ts';
 import type { AdapterMessage } from '../messages.ts';
 import type { KitRpc, RpcNames, ServerHello } from '../schema/server.ts';
 import { layersOf, parsedJson, valueAt } from './content.ts';
+import { remembered } from './remembered.ts';
 import { logIndexOffsetOf } from './views.ts';
 
 export type RaftMessageFields = Omit<AdapterMessage, 'to' | 'body'>;
@@ -119,6 +120,11 @@ export function rpcFieldReaderOf(
  */
 const FIELD_NAME_SYNTAX = /^(.*?)([+-]\d+)?(\?)?$/;
 
+const parseFieldName = remembered((name) => {
+  const [, path = '', offset = '0', mark] = FIELD_NAME_SYNTAX.exec(name) ?? [];
+  return { path, offset: Number(offset), isOptional: mark === '?' };
+});
+
 /** The objects in which the path of a field may begin. Only on a bare stream does an RPC have an envelope. */
 export function rpcLayersOf({ fields, position }: KitRpc): readonly unknown[] {
   return position === undefined ? [parsedJson(fields)] : layersOf(fields);
@@ -177,9 +183,8 @@ export class RpcFieldReader {
   }
 
   private find(field: string): { value: unknown; offset: number; isOptional: boolean } {
-    const [, path = '', offset = '0', mark] = FIELD_NAME_SYNTAX.exec(this.nameOf(field)) ?? [];
-    const value = valueAt(this.layers, path);
-    return { value, offset: Number(offset), isOptional: mark === '?' };
+    const { path, offset, isOptional } = parseFieldName(this.nameOf(field));
+    return { value: valueAt(this.layers, path), offset, isOptional };
   }
 
   private required(field: string): { value: unknown; offset: number } {

@@ -1,8 +1,9 @@
 // Makes RPCs of the messages on bare TCP streams. A kit only finds where each message ends, and gives its JSON.
 // Its name, whether it is a reply, and which request it answers follow here, from the adapter's `rpcs`.
 
-import type { KitRpc, ServerHello } from '../schema/server.ts';
+import type { KitRpc, RpcNames, ServerHello } from '../schema/server.ts';
 import { callIdsIn, hasName, layersOf, namesIn } from './content.ts';
+import { remembered } from './remembered.ts';
 import {
   describeRequest,
   describeResponse,
@@ -35,10 +36,24 @@ interface OpenRequest {
   readonly description: RaftMessageFields | undefined;
 }
 
+/** What the JSON of a message says about it, whatever came before. */
+interface Naming {
+  /** The adapter's name for a request. */
+  readonly name: string | undefined;
+  /** What the message calls itself, or an empty text. */
+  readonly ownName: string;
+  /** The names of the requests to which the adapter names it as a reply. */
+  readonly answers: readonly string[];
+  readonly callIds: readonly string[];
+}
+
+/** All nodes of an adapter's process share one cache. */
+const namings = new WeakMap<ServerHello, (fields: string) => Naming>();
+
 /** The streams of one node. */
 export class StreamRpcs {
   private readonly server: ServerHello;
-  private readonly named: readonly { readonly name: string; readonly reply?: string | undefined }[];
+  private readonly namingOf: (fields: string) => Naming;
   /** Whether replies are messages with names of their own, on any connection. */
   private readonly hasNamedReplies: boolean;
   /** By connection: the position that the server reads next, and the messages that wait behind it. */
@@ -50,8 +65,11 @@ export class StreamRpcs {
 
   constructor(server: ServerHello) {
     this.server = server;
-    this.named = RPC_MATCH_ORDER.flatMap((kind) => server.rpcs?.[kind] ?? []);
-    this.hasNamedReplies = this.named.some(({ reply }) => reply !== undefined);
+    const named = RPC_MATCH_ORDER.flatMap((kind) => server.rpcs?.[kind] ?? []);
+    this.hasNamedReplies = named.some(({ reply }) => reply !== undefined);
+    this.namingOf = namings.getOrInsertComputed(server, () =>
+      remembered((fields) => namingOf(fields, named)),
+    );
   }
 
   /**
@@ -89,13 +107,7 @@ export class StreamRpcs {
   identify(message: KitRpc, to: number): { rpc: KitRpc; place?: StreamPlace } {
     const { id: connection, position, fields } = message;
     if (position === undefined) return { rpc: message };
-    const layers = layersOf(fields);
-    const names = namesIn(layers);
-    const isCalled = (name?: string) => name !== undefined && hasName(layers, names, name);
-    const callIds = callIdsIn(layers);
-    const answers = this.named.filter(({ reply }) => isCalled(reply)).map(({ name }) => name);
-    const name =
-      answers.length > 0 ? undefined : this.named.find((one) => isCalled(one.name))?.name;
+    const { name, ownName, answers, callIds } = this.namingOf(fields);
     const open = this.open.get(to) ?? [];
     const candidates = open.filter((request) =>
       this.hasNamedReplies
@@ -111,7 +123,7 @@ export class StreamRpcs {
       return { rpc: this.asResponse(message, answered), place: { connection, position } };
     }
     const id = `${connection}#${position}`;
-    const rpc = { id, name: name ?? names.at(0) ?? '', fields, position };
+    const rpc = { id, name: name ?? ownName, fields, position };
     if (name === undefined && this.hasNamedReplies)
       return { rpc: { ...rpc, response: answers.length > 0 }, place: { connection, position } };
     const description = undefinedIfUnreadable(() => describeRequest(rpc, this.server));
@@ -130,7 +142,7 @@ export class StreamRpcs {
     if (candidates.length < 2) return false;
     const [first, second] = candidates;
     if (first.position !== 0 || first.description !== undefined) return false;
-    const ids = callIdsIn(layersOf(message.fields));
+    const ids = this.namingOf(message.fields).callIds;
     if (first.callIds.some((id) => ids.includes(id))) return false;
     return second.description !== undefined && this.asResponse(message, second).failed !== true;
   }
@@ -181,6 +193,15 @@ export class StreamRpcs {
     ranked.sort((a, b) => a.rank[0] - b.rank[0] || a.rank[1] - b.rank[1]);
     return ranked.at(0)?.request ?? oldest;
   }
+}
+
+function namingOf(fields: string, named: readonly RpcNames[]): Naming {
+  const layers = layersOf(fields);
+  const names = namesIn(layers);
+  const isCalled = (name?: string) => name !== undefined && hasName(layers, names, name);
+  const answers = named.filter(({ reply }) => isCalled(reply)).map(({ name }) => name);
+  const name = answers.length > 0 ? undefined : named.find((one) => isCalled(one.name))?.name;
+  return { name, ownName: names.at(0) ?? '', answers, callIds: callIdsIn(layers) };
 }
 
 /** How well a response fits a request: first by their terms, and then by their indexes. Lower is better. */
