@@ -17,7 +17,9 @@ import (
 )
 
 type viewer struct {
-	entries map[[2]uint64]sockets.Entry // by index and term
+	// The log of the last view, and the index of its first entry.
+	log      []sockets.Entry
+	logStart uint64
 	// The last copy of the store, and its revision.
 	copied   map[string]string
 	revision int64
@@ -52,19 +54,25 @@ func (n *node) view() sockets.View {
 	return view
 }
 
+// logOf decodes only the entries that the last view lacks. It never changes the log of an earlier view.
 func (v *viewer) logOf(entries []entry) []sockets.Entry {
-	if v.entries == nil {
-		v.entries = map[[2]uint64]sockets.Entry{}
+	if len(entries) == 0 {
+		return nil
 	}
-	log := make([]sockets.Entry, len(entries))
-	for i, e := range entries {
-		key := [2]uint64{value(e.Index), value(e.Term)}
-		if log[i] = v.entries[key]; log[i].Term == 0 {
-			log[i] = entryOf(e)
-			v.entries[key] = log[i]
-		}
+	start := value(entries[0].Index)
+	known := v.log[min(start-v.logStart, uint64(len(v.log))):] // none if the log now begins earlier
+	count := 0
+	for count < min(len(known), len(entries)) && known[count].Term == int(value(entries[count].Term)) {
+		count++
 	}
-	return log
+	if count < len(known) {
+		known = slices.Clip(known[:count])
+	}
+	for _, e := range entries[count:] {
+		known = append(known, entryOf(e))
+	}
+	v.log, v.logStart = known, start
+	return known
 }
 
 // entryOf shows etcd's own requests, such as a member's name or the cluster's version, as no-ops.
