@@ -5,7 +5,8 @@ import (
 	"bytes"
 	"encoding/base64"
 	"encoding/json"
-	"strconv"
+	"slices"
+	"strings"
 )
 
 // readLine returns a line that is valid until the next one is read.
@@ -38,16 +39,36 @@ func (c *Call) read(line []byte) error {
 	return decoder.Decode(c)
 }
 
-// cutState takes the field `state` off the end of a line, unless it has an escape that Go's strings
-// lack. It holds all files of a node, which encoding/json would read three times.
+// cutState takes the field `state` out of a line, unless it has a rare escape. It holds all files of a
+// node, which encoding/json would read three times.
 func cutState(line []byte) (rest []byte, state string) {
-	before, value, _ := bytes.Cut(line, []byte(`,"state":`))
-	if quoted, ok := bytes.CutSuffix(value, []byte("}\n")); ok {
-		if state, err := strconv.Unquote(string(quoted)); err == nil {
-			return append(before, '}'), state
-		}
+	before, value, isFound := bytes.Cut(line, []byte(`,"state":"`))
+	if !isFound || bytes.Count(before, []byte("{")) != 1+bytes.Count(before, []byte("}")) {
+		return line, ""
 	}
-	return line, ""
+	var text strings.Builder
+	text.Grow(len(value))
+	for {
+		end := bytes.IndexByte(value, '"')
+		if end < 0 {
+			return line, ""
+		}
+		at := bytes.IndexByte(value[:end], '\\')
+		if at < 0 {
+			text.Write(value[:end])
+			return slices.Concat(before, value[end+1:]), text.String()
+		}
+		text.Write(value[:at])
+		switch value[at+1] {
+		case '"', '\\':
+			text.WriteByte(value[at+1])
+		case 'n':
+			text.WriteByte('\n')
+		default:
+			return line, ""
+		}
+		value = value[at+2:]
+	}
 }
 
 // readQuickly reads a call that has only numbers and plain text, as the frequent ones do, and reports
