@@ -12,8 +12,8 @@ import (
 type journal struct {
 	// hasJournal is true once the kit sees each system call that can change the folder.
 	hasJournal bool
-	// isScanned says that no name has changed since the last scan, and that each file's status is current.
-	isScanned bool
+	// hasNames says that no name has changed since the last scan, and hasStatus that no file has without a note.
+	hasNames, hasStatus bool
 	// A write to memory changes these files without a system call.
 	mapped []os.FileInfo
 }
@@ -59,18 +59,27 @@ func (file *inode) noteSpan(added span) {
 	}
 }
 
-// update brings the live names and the status of each file up to date.
+// update brings the live names and the status of each file up to date. Its result must be the same with
+// and without a scan, because a system call that only the first node of a process makes can cause one.
 func (f *Folder) update() error {
+	if err := f.begin(); err != nil {
+		return err
+	}
 	if f.isUpToDate() {
+		if f.hasSettled {
+			f.forgetUnnamed()
+		}
 		return nil
 	}
 	err := f.scan(f.Path)
-	f.isScanned = err == nil
+	f.hasNames, f.hasStatus = err == nil, err == nil
 	return err
 }
 
-func (j *journal) isUpToDate() bool {
-	return j.hasJournal && j.isScanned && len(j.mapped) == 0 && !hasUnseenWrites()
+func (j *journal) isUpToDate() bool { return j.hasNames && j.knowsStatus() }
+
+func (j *journal) knowsStatus() bool {
+	return j.hasJournal && j.hasStatus && len(j.mapped) == 0 && !hasUnseenWrites()
 }
 
 // hasUnnotedChange compares a file with its status at a scan. It relies on refresh, which gives each file a

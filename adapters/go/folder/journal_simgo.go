@@ -5,6 +5,8 @@ package folder
 // Notes in the journal what a system call has changed.
 
 import (
+	"bytes"
+	"encoding/binary"
 	"io"
 	"os"
 	"runtime"
@@ -72,15 +74,17 @@ func (f *Folder) note(c call) {
 		if c.third&syscall.O_TRUNC != 0 {
 			f.noteAnyChange(c.result)
 		}
-		f.isScanned = f.isScanned && c.third&syscall.O_CREAT == 0
+		f.hasNames = f.hasNames && c.third&syscall.O_CREAT == 0
+	case syscall.SYS_MKDIRAT, syscall.SYS_UNLINKAT, syscall.SYS_RENAMEAT:
+		f.hasNames = false
 	case sysOpen, sysCreat, sysOpenat2:
 		f.noteAnyChange(c.result)
-		f.isScanned = false
+		f.hasNames = false
 	case syscall.SYS_TRUNCATE:
 		for _, file := range f.known {
 			file.noteChangeFrom(0)
 		}
-		f.isScanned = false
+		f.hasStatus = false
 	case syscall.SYS_MMAP:
 		if c.third&syscall.PROT_WRITE != 0 && c.fourth&syscall.MAP_SHARED != 0 {
 			f.noteMapping(pathOf(c.fifth))
@@ -94,7 +98,7 @@ func (f *Folder) note(c call) {
 	case syscall.SYS_IO_SETUP, sysIoUringSetup:
 		hasQueuedWrites = true
 	default:
-		f.isScanned = false
+		f.hasNames, f.hasStatus = false, false
 	}
 }
 
@@ -125,7 +129,7 @@ func (f *Folder) noteMapping(path string) {
 func (f *Folder) fileOf(descriptor uintptr) (_ *inode, status syscall.Stat_t) {
 	if syscall.Fstat(int(descriptor), &status) == nil {
 		for _, file := range f.known {
-			if known := file.info.Sys().(*syscall.Stat_t); known.Ino == status.Ino && known.Dev == status.Dev {
+			if file.hasNumber(status.Ino) && file.info.Sys().(*syscall.Stat_t).Dev == status.Dev {
 				return file, status
 			}
 		}
@@ -137,7 +141,7 @@ func (f *Folder) fileOf(descriptor uintptr) (_ *inode, status syscall.Stat_t) {
 func infoOf(descriptor uintptr) (os.FileInfo, error) {
 	if f := entered; f != nil {
 		if file, status := f.fileOf(descriptor); file != nil {
-			f.isScanned = f.isScanned && status.Size == file.size && file.modTime.Equal(time.Unix(status.Mtim.Unix()))
+			f.hasStatus = f.hasStatus && status.Size == file.size && file.modTime.Equal(time.Unix(status.Mtim.Unix()))
 			return file.info, nil
 		}
 	}
@@ -152,6 +156,26 @@ func flagsOf(descriptor uintptr) uintptr {
 		return 0
 	}
 	return flags
+}
+
+// readNames returns the entries of a folder, each with the number of its file.
+func (folder *inode) readNames() (names []listed, err error) {
+	const lengthAt, nameAt = 16, 19 // in a struct linux_dirent64, which begins with the number
+	for {
+		count, err := syscall.ReadDirent(int(folder.handle.Fd()), chunk[:])
+		if err != nil || count == 0 {
+			return names, err
+		}
+		for rest := chunk[:count]; len(rest) > 0; rest = rest[binary.NativeEndian.Uint16(rest[lengthAt:]):] {
+			if name, _, _ := bytes.Cut(rest[nameAt:], []byte{0}); string(name) != "." && string(name) != ".." {
+				names = append(names, listed{string(name), binary.NativeEndian.Uint64(rest)})
+			}
+		}
+	}
+}
+
+func (file *inode) hasNumber(number uint64) bool {
+	return file.info.Sys().(*syscall.Stat_t).Ino == number
 }
 
 // setTime is os.Chtimes on the open handle.

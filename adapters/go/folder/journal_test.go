@@ -12,6 +12,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 )
 
 func openWithJournal(t *testing.T) *Folder {
@@ -63,6 +64,11 @@ func TestASyncReadsWhatWasWritten(t *testing.T) {
 	_, _ = table.WriteAt([]byte("second"), 2<<20)
 	if read, listings := costOfSync(t, f); read != len("entry")+2*blockBytes || listings > 0 {
 		t.Errorf("after three writes, a sync reads %d bytes and lists %d folders", read, listings)
+	}
+
+	_, _ = log.WriteString("next")
+	if _, listings := costOfSync(t, f); listings > 0 {
+		t.Errorf("the sync after that lists %d folders", listings)
 	}
 
 	_ = os.Rename(table.Name(), table.Name()+".old")
@@ -143,5 +149,49 @@ func TestASyncFindsAWriteToItsFileThatTheJournalLacks(t *testing.T) {
 	Watch(func(synced os.FileInfo) { _, _, _ = f.Sync(synced) })
 	if err := file.Sync(); err != nil || string(f.entries[0].content.bytes()) != "new" {
 		t.Errorf("got %q and %v", f.entries[0].content.bytes(), err)
+	}
+}
+
+// imagesOfRandomSteps has files that are written and synced after they have lost their names.
+func imagesOfRandomSteps(t *testing.T, f *Folder, scansAlways bool) (images []string) {
+	random, files := rand.New(rand.NewPCG(3, 4)), make([]*os.File, 5)
+	pathOfSome := func() string { return filepath.Join(f.Path, fmt.Sprint(random.IntN(3))) }
+	for step := range 2000 {
+		f.hasNames, f.hasStatus = f.hasNames && !scansAlways, f.hasStatus && !scansAlways
+		at, after, during := random.IntN(len(files)), "", ""
+		_ = f.Change(time.Unix(int64(1+step/3), 0), nil)
+		// Some of these fail, for lack of a file.
+		switch random.IntN(16) {
+		case 0:
+			files[at] = openFile(t, f, filepath.Base(pathOfSome()), 0)
+		case 1:
+			_ = os.Rename(pathOfSome(), pathOfSome())
+		case 2:
+			after, _ = f.Live(true)
+		case 3:
+			after, _ = f.WriteBack()
+		case 4, 5, 6, 7, 8:
+			if info, err := files[at].Stat(); err == nil {
+				after, during, _ = f.Sync(info)
+			}
+		default:
+			_, _ = files[at].WriteAt([]byte(fmt.Sprint(step)), random.Int64N(100))
+		}
+		images = append(images, after+" "+during)
+	}
+	return images
+}
+
+func TestANeedlessScanChangesNoImage(t *testing.T) {
+	var images [2][]string
+	for i := range images {
+		f := openWithJournal(t)
+		f.syncKeepsName = true
+		images[i] = imagesOfRandomSteps(t, f, i == 0)
+	}
+	for step := range images[0] {
+		if images[0][step] != images[1][step] {
+			t.Fatalf("step %d gives\n%s\ninstead of\n%s", step, images[1][step], images[0][step])
+		}
 	}
 }

@@ -124,6 +124,14 @@ func TestATwinGetsOnlyTheRecoveryFilesByTheirDigest(t *testing.T) {
 	if image, _ := openPOSIX(t, "", options).entries.image(); restored(t, image) != "1.snap=b wal/ wal/0=a" {
 		t.Error(image)
 	}
+	options.OnlyRecovers = true
+	twin := openPOSIX(t, "", options)
+	if err := twin.Change(time.Unix(2, 0), nil); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := run(twin, "write wal/0 f"); err != nil || fmt.Sprint(twin.Unsynced()) != "[the data of wal/0]" {
+		t.Errorf("a twin that writes has not synced %v (%v)", twin.Unsynced(), err)
+	}
 	for i := range 2 * generationImagesMax {
 		Files{{Path: fmt.Sprint(i)}}.hold()
 	}

@@ -29,7 +29,7 @@ func OpenPOSIX(image string, seed uint64, now time.Time, options Options) (*Fold
 
 // Change comes before each change of a file or a name. file is the open file that it is made to, or nil.
 func (f *Folder) Change(now time.Time, file os.FileInfo) (err error) {
-	if f.hasRealTimes && !now.Equal(f.changedAt) {
+	if err = f.begin(); err == nil && f.hasRealTimes && !now.Equal(f.changedAt) {
 		err = f.refresh()
 	}
 	f.changedAt, f.hasRealTimes = now, true
@@ -70,7 +70,8 @@ func (f *Folder) refresh() error {
 		}
 		file.modified = file.modTime.UnixNano()
 	})
-	f.hasRealTimes, f.isScanned = false, true // The journal has taken the new times for changes.
+	f.hasRealTimes = false
+	f.hasNames, f.hasStatus = true, true // The journal has taken the new times for changes.
 	return err
 }
 

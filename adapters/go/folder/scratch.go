@@ -17,11 +17,14 @@ const (
 	scratchName = "whitewater-go-%d-%d"
 	// After so many crashes, the files that the library has left open are closed.
 	sweepEvery = 50
+	// A twin that has only read is gone in a moment, and leaves little.
+	readersPerCrash = 20
 )
 
 var scratch struct {
-	root          string
-	made, removed int
+	root    string
+	made    int
+	unswept int // crashes since the last sweep, times readersPerCrash
 	// The folders that were removed since the last sweep, and before that one.
 	recent, older []string
 }
@@ -72,15 +75,18 @@ func hasEnded(pid int) bool {
 	return err != nil || errors.Is(process.Signal(syscall.Signal(0)), os.ErrProcessDone)
 }
 
-func removeScratch(path string) {
+func removeScratch(path string, hasOnlyRead bool) {
 	if syscall.Rmdir(path) != nil {
 		_ = os.RemoveAll(path)
 	}
 	scratch.recent = append(scratch.recent, path)
-	if scratch.removed++; scratch.removed%sweepEvery == 0 {
+	if scratch.unswept++; !hasOnlyRead {
+		scratch.unswept += readersPerCrash - 1
+	}
+	if scratch.unswept >= sweepEvery*readersPerCrash {
 		// Mappings wait for one more sweep, so that a finalizer of the library cannot unmap them twice.
 		unmapBelow(scratch.older)
-		scratch.older, scratch.recent = scratch.recent, nil
+		scratch.older, scratch.recent, scratch.unswept = scratch.recent, nil, 0
 		runtime.GC()
 	}
 }

@@ -21,3 +21,13 @@ func unmapBelow([]string) {}
 func hasUnseenWrites() bool { return true }
 
 func (*inode) setTime(path string, now time.Time) error { return os.Chtimes(path, now, now) }
+
+func (folder *inode) readNames() (names []listed, err error) {
+	texts, err := folder.handle.Readdirnames(-1)
+	for _, name := range texts {
+		names = append(names, listed{name: name})
+	}
+	return names, err
+}
+
+func (*inode) hasNumber(uint64) bool { return false }
