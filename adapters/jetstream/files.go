@@ -2,8 +2,8 @@
 
 package main
 
-// Reads the files of the stream's Raft group. The server's own reader takes locks and repairs the files, so a view
-// cannot call it.
+// Reads the files of the stream's Raft group. A twin uses the server's own file store. That takes locks and
+// repairs the files, so a view reads the blocks of the log by itself.
 
 import (
 	"bytes"
@@ -28,32 +28,41 @@ const (
 	termFile     = "tav.idx"
 	blockFiles   = "msgs/*.blk"
 	snapshots    = "snapshots/snap.*"
+	blockBytes   = 4 << 20
 )
 
-var recoveryFiles = []string{groupFolders + "/" + termFile, groupFolders + "/" + blockFiles, groupFolders + "/" + snapshots}
+var recoveryFiles = []string{groupFolders + "/" + termFile, groupFolders + "/msgs", groupFolders + "/" + snapshots}
 
 var order = binary.LittleEndian
 
 // recoverLog returns what the stream's Raft node finds when it starts.
 func recoverLog(*sockets.Host) sockets.View {
+	renewIDs()
+	return storedView(loadLog)
+}
+
+// A logReader returns the entries of a group that follow an index without a gap.
+type logReader func(folder string, after uint64) []sockets.Entry
+
+func storedView(read logReader) sockets.View {
 	view := sockets.View{Role: "follower", Term: uint64(0), Commit: 0}
 	// There are several groups only if the cluster has forgotten the stream, and has created it again.
 	for _, folder := range must(filepath.Glob(groupFolders)) {
-		if stored := readGroup(folder); stored.Term.(uint64) >= view.Term.(uint64) {
+		if stored := readGroup(folder, read); stored.Term.(uint64) >= view.Term.(uint64) {
 			view = stored
 		}
 	}
 	return view
 }
 
-func readGroup(folder string) sockets.View {
+func readGroup(folder string, read logReader) sockets.View {
 	var snapshot position
 	for _, file := range must(filepath.Glob(folder + "/" + snapshots)) {
 		if one := positionOf(file); one.term > snapshot.term || one.term == snapshot.term && one.index > snapshot.index {
 			snapshot = one
 		}
 	}
-	log := readLog(folder, snapshot.index)
+	log := read(folder, snapshot.index)
 	var term uint64
 	var vote string
 	if content, _ := os.ReadFile(folder + "/" + termFile); len(content) >= 8 {
@@ -87,7 +96,20 @@ func positionOf(file string) (p position) {
 	return p
 }
 
-// readLog returns the entries that follow an index without a gap.
+func loadLog(folder string, after uint64) (log []sockets.Entry) {
+	store := must(newFileStore(
+		server.FileStoreConfig{StoreDir: folder, BlockSize: blockBytes},
+		server.StreamConfig{Name: filepath.Base(folder), Storage: server.FileStorage},
+	))
+	for {
+		message, err := loadMessage(store, after+uint64(len(log))+1, nil)
+		if err != nil {
+			return log
+		}
+		log = append(log, entryOf(sockets.Field[[]byte](message, "msg")))
+	}
+}
+
 func readLog(folder string, after uint64) (log []sockets.Entry) {
 	var blocks []int
 	for _, file := range must(filepath.Glob(folder + "/" + blockFiles)) {

@@ -26,6 +26,7 @@ var syncsAlways = flag.Bool("sync-always", false, "sync each write, as with `syn
 
 func main() {
 	flag.Parse()
+	usageFile = ""
 	name := "JetStream"
 	if *syncsAlways {
 		name += " with SyncAlways"

@@ -83,18 +83,3 @@ func (n *node) createStream() {
 		}
 	}
 }
-
-// logger ends the node at a fatal error, as the server's own logger does.
-type logger struct{ isRead bool }
-
-func (l logger) Noticef(format string, values ...any) {
-	if l.isRead {
-		fmt.Printf(format+"\n", values...)
-	}
-}
-
-func (l logger) Warnf(format string, values ...any)  { l.Noticef(format, values...) }
-func (l logger) Errorf(format string, values ...any) { l.Noticef(format, values...) }
-func (l logger) Debugf(format string, values ...any) { l.Noticef(format, values...) }
-func (l logger) Tracef(format string, values ...any) { l.Noticef(format, values...) }
-func (logger) Fatalf(format string, values ...any)   { panic(fmt.Sprintf(format, values...)) }

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	_ "unsafe" // for go:linkname
 
+	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nuid"
 )
 
@@ -41,5 +42,19 @@ var clockUsers atomic.Int64
 
 //go:linkname clockDone github.com/nats-io/nats-server/v2/server/ats.done
 var clockDone chan struct{}
+
+// The server reads its CPU time from this file, whose name has the id of the real process.
+//
+//go:linkname usageFile github.com/nats-io/nats-server/v2/server/pse.procStatFile
+var usageFile string
+
+// fileStore stands for the server's type of that name.
+type fileStore struct{ _ byte }
+
+//go:linkname newFileStore github.com/nats-io/nats-server/v2/server.newFileStore
+func newFileStore(server.FileStoreConfig, server.StreamConfig) (*fileStore, error)
+
+//go:linkname loadMessage github.com/nats-io/nats-server/v2/server.(*fileStore).LoadMsg
+func loadMessage(store *fileStore, sequence uint64, into *server.StoreMsg) (*server.StoreMsg, error)
 
 var sharedVariables = []any{&ids, &peerNames, &clockTime, &clockUsers, &clockDone}

@@ -42,7 +42,7 @@ func (n *node) view() sockets.View {
 		}
 	}
 	if n.raft == nil {
-		return recoverLog(n.host)
+		return storedView(readLog)
 	}
 	number := func(field string) uint64 { return sockets.Field[uint64](n.raft, field) }
 	view := sockets.View{
