@@ -1,4 +1,4 @@
-// What a report learns from a copy of a node that does not start.
+// The copies of a node: what a report learns from one that does not start, and how many are remembered.
 
 import { expect, test } from 'vitest';
 import { type Call, connectionTo } from '../../sim/protocol/index.ts';
@@ -22,4 +22,21 @@ test('the last line of its log says why it has given up', () => {
 
 test('a silent copy has only its exit', () => {
   expect(recoveryWith([])).toBe('exited with status 1');
+});
+
+test('the cache counts the logs that it holds, and not only their short digests', () => {
+  const log = Array.from({ length: 1000 }, () => ({ term: 1 }));
+  const raft = { role: 'follower', term: 1, vote: '', commit: 0, kept: 0, log };
+  let starts = 0;
+  const answer = (call: Call) => (call.call === 'start' && ++starts > 0 ? { raft } : {});
+  const kit = connectionTo(() => answer);
+  const twins = new RecoveryTwins(kit, { reads: 'log', functions: [], ids: [] }, false, true);
+  const recover = (digest: number) =>
+    twins.recover({ start: START, files: '', digest: `${digest}` });
+  recover(0);
+  recover(0);
+  expect(starts).toBe(1);
+  for (let digest = 1; digest <= 400; digest++) recover(digest);
+  recover(0);
+  expect(starts).toBe(402);
 });
