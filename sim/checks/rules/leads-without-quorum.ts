@@ -7,7 +7,7 @@ import { mayVote, commitQuorumTestOf } from '../../common/majority.ts';
 import { rule } from '../rule.ts';
 import { RESPONSE_BLOCKING_HOLD_UPS } from '../facts/leadership/leaderships.ts';
 import { blocksOnWrites } from '../design.ts';
-import { freeTicksAgo } from '../hold-ups.ts';
+import { freeTicksAgo, holdUpExemptions } from '../hold-ups.ts';
 
 const CODE = 'leads-without-quorum';
 
@@ -43,6 +43,7 @@ export const leadsWithoutQuorum = rule({
       when: 'the library was blocked by a write, or by a state machine that the test holds up',
       still: 'all other ticks count',
     },
+    ...holdUpExemptions(['pause'], 'all other ticks count'),
   },
   state: () => ({
     /** By node: its term and its own clock when it last broke this rule. */
@@ -67,6 +68,9 @@ export const leadsWithoutQuorum = rule({
       if (hasTime(ownTicks - span)) return check.exempt('by-adapter');
       if (blocksOnWrites(world) && hasTime(freeTicksAgo(host, RESPONSE_BLOCKING_HOLD_UPS, span)))
         return check.exempt('during-write');
+      const blocking = blocksOnWrites(world) ? RESPONSE_BLOCKING_HOLD_UPS : [];
+      if (hasTime(freeTicksAgo(host, [...blocking, 'pause'], span)))
+        return check.exempt('paused-goroutine');
       const isRecent = leaderships.heardBy(id, ownTicks - span);
       leaderships.restart(id);
       const others = [...world.nodes.keys()].filter((other) => other !== id && isRecent(other));

@@ -10,7 +10,7 @@ import {
   consumeStorageError,
 } from '../facts/leadership/step-downs.ts';
 import { rule } from '../rule.ts';
-import { isHeldUp } from '../hold-ups.ts';
+import { holdUpExemptions, isHeldUp, wasHeldUp } from '../hold-ups.ts';
 import type { CheckedWorld } from '../checked-world.ts';
 
 export const stepsDownWithQuorum = rule({
@@ -40,6 +40,7 @@ export const stepsDownWithQuorum = rule({
     },
     'earlier-request': EARLIER_REQUEST_EXEMPTION,
     ...DISK_EXEMPTIONS,
+    ...holdUpExemptions(['pause'], 'the rule applies again one election timeout after the pause'),
   },
   state: () => ({ errors: [] as number[] }),
   on: {
@@ -79,6 +80,8 @@ export const stepsDownWithQuorum = rule({
       if (!hasMajority(node.configuration, (voter) => hasAnswered(voter) && hasConfirmed(voter)))
         return check.exempt('earlier-request');
       if (consumeStorageError(check.state.errors, host)) return check.exempt('storage-error');
+      // That goroutine may be the one that reads the responses.
+      if (wasHeldUp(host, ['pause'])) return check.exempt('paused-goroutine');
       check.fail(id, {
         facts: contacts.factsOf(host, ...world.nodes.filter(({ state }) => state === 'candidate')),
         details: leaderships.hasLateAnswer(host) ? ['earlier-request-answered'] : [],

@@ -44,7 +44,7 @@ const ordered = (given: string) =>
   );
 
 /** One goroutine waits as long as the test says, and `node.waits` tells that. */
-const PAUSES: readonly Edit[] = [
+export const PAUSES: readonly Edit[] = [
   [
     'switches.ts',
     "failOn: 'convention',",

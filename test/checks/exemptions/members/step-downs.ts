@@ -2,6 +2,7 @@
 
 import type { Edit } from '../../../designs/planted.ts';
 import { FORCED_CAMPAIGNS } from '../elections/edits.ts';
+import { PAUSES } from '../elections/timers.ts';
 import type { ExemptionCases, SomeCases } from '../trial.ts';
 import {
   before,
@@ -22,6 +23,23 @@ const WRITE = `${TRY} client 1 sends a to 0 without redirects`;
 const REMOVING = `${LED}; disk {1 2} slow 200; ${TRY} remove 0; tick 3`;
 const RESIGNS_AT_REMOVAL = resignsIf('!isVoter(node.members, node.id)');
 const NEVER_CHECKS: Edit = ['leader.ts', '!isCommitQuorum(node, leader, isHeard)', 'false'];
+
+const PAUSE = 'pause goroutines at "loop/1" on 0';
+/** `check` replaces the condition under which a leader steps down, and reads `node.waits`. */
+const pausedCheck = (check: string, lines: string, mistake: string) =>
+  pair(
+    {
+      design: 'paper',
+      edits: [...PAUSES, ['leader.ts', NEVER_CHECKS[1], check]],
+      options: CONVENTIONS,
+      lines: `${LED}; ${PAUSE} for 30; ${lines}`,
+    },
+    {
+      mistake,
+      edits: [['leader.ts', 'node.waits', 'node.hasWaited']],
+      lines: `${LED}; ${PAUSE} for 2; ${lines}`,
+    },
+  );
 
 /** A leader needs a quorum within so many election timeouts. */
 const checksWithin = (timeouts: number): Edit => [
@@ -336,5 +354,15 @@ export const STEP_DOWNS = {
       edits: [before('requests.ts', 'node.appendNew({ data:', 'role.membersAt = node.now;')],
       lines: `${LED}; isolate 0; disk 0 slow 2; set client.timeout to 7; repeat 8 times; ${WRITE}; tick 8; end`,
     },
+  ),
+  'leads-without-quorum/paused-goroutine': pausedCheck(
+    `!node.waits && ${NEVER_CHECKS[1]}`,
+    'isolate 0; tick 50',
+    'never checks its quorum again after a pause',
+  ),
+  'steps-down-with-quorum/paused-goroutine': pausedCheck(
+    `(node.waits && now > (node.waitedAt ??= now) + 25) || ${NEVER_CHECKS[1]}`,
+    'tick 50',
+    'ignores responses long after a pause',
   ),
 } satisfies SomeCases;
