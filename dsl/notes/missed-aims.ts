@@ -59,8 +59,8 @@ export function sharedConnectionLack(test: TestCase, gaps: readonly Gap[]): Lack
 
 /** Set if the cluster has not formed, and cannot, because a node is down or cut off. */
 export function unformedLack(world: World): Lack | undefined {
+  if (!needsAllToForm(world)) return undefined;
   const ids = world.nodes.map(({ id }) => id);
-  if (!needsAllToForm(world, ids)) return undefined;
   const isAway = (id: number): boolean =>
     !world.node(id).isLive || ids.some((other) => world.network.isCut(id, other));
   if (!ids.some(isAway)) return undefined;

@@ -6,6 +6,7 @@ import {
   hasMajority,
   excludesFault,
   mayVote,
+  needsAllToForm,
   type SimulatedHost,
   type World,
 } from '../../sim/index.ts';
@@ -59,7 +60,8 @@ function untilElected(id: NodeId, since: number, most: number, isPlan: boolean):
   return (world) => {
     const ticks = world.now - since;
     if (ticks < most && !hasWon(world, id)) {
-      faults.favour(world, id, ticks);
+      // Holding the other nodes back would keep such a cluster from forming.
+      if (!needsAllToForm(world)) faults.favour(world, id, ticks);
       return 'waiting';
     }
     faults.endFavour(world);

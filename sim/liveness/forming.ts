@@ -5,13 +5,13 @@ import type { NodeId } from '../../core/index.ts';
 import { hasMajority } from '../common/majority.ts';
 import type { World } from '../world/world.ts';
 
-/** Whether the nodes `ids` still need the other voters to form the cluster. */
-export function needsAllToForm(world: World, ids: readonly NodeId[]): boolean {
+/** Whether the cluster has yet to form. With `ids`, only the entries of those nodes count. */
+export function needsAllToForm(world: World, ids?: readonly NodeId[]): boolean {
   if (world.raft.about.server?.formsWithAll !== true) return false;
   const { configuration } = world.checker.committedConfiguration;
   const hasEntry = (id: NodeId): boolean => {
     const { core, disk } = world.node(id);
     return (core?.log.lastIndex ?? disk.coveredIndex) > 0;
   };
-  return !hasMajority(configuration, (id) => ids.includes(id) && hasEntry(id));
+  return !hasMajority(configuration, (id) => ids?.includes(id) !== false && hasEntry(id));
 }
