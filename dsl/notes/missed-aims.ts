@@ -57,17 +57,17 @@ export function sharedConnectionLack(test: TestCase, gaps: readonly Gap[]): Lack
   };
 }
 
-/** Set if the cluster has not formed, and cannot, because a node is down or cut off. */
+/** Set if the cluster has not formed, and a fault may be the reason. `lastFaultAt` hides a fault in tick 0. */
 export function unformedLack(world: World): Lack | undefined {
   if (!needsAllToForm(world)) return undefined;
   const ids = world.nodes.map(({ id }) => id);
   const isAway = (id: number): boolean =>
     !world.node(id).isLive || ids.some((other) => world.network.isCut(id, other));
-  if (!ids.some(isAway)) return undefined;
+  if (world.lastFaultAt === 0 && !ids.some(isAway)) return undefined;
   return {
     code: 'server-not-formed',
     reason:
-      'its cluster needs all voters to form, and the test stops or cuts off a node before that',
+      'its cluster needs all voters to form, and a fault of the test comes before that',
   };
 }
 

@@ -11,23 +11,30 @@ import { outcomeOf } from '../checks/case.ts';
 const PROGRAMS = ['2.12.1', '2.15.4'].map((release) => `adapters/bin/jetstream-${release}`);
 const LOST_WRITE = readFileSync('adapters/jetstream/published/7564.raft', 'utf8');
 
-/** Clients that write in one tick share an entry of JetStream's log. n2 gets those entries as a snapshot. */
+/**
+ * Writes that wait for the leader's disk share an entry of JetStream's log. n2 gets them as a snapshot, whose index
+ * is above 6 only because a batch counts one more than its writes.
+ */
 const BATCHES = `
 cluster of 3
 elect 0
 tick 5
 crash 2
+disk 0 slow 2
 client 1 writes a = 1 to 0
 client 2 writes b = 2 to 0
 client 3 writes c = 3 to 0
-tick until 1.stateMachine.c is 3
+client 5 writes e = 5 to 0
+client 6 writes f = 6 to 0
+tick 20
 snapshot 0 1
+tick 10
 crash 1
 restart 1 2
 client 4 writes d = 4
 tick until all.stateMachine.d is 4
 check all.stateMachine.b is 2
-check 2.snapshotIndex > 4
+check 2.snapshotIndex > 6
 `;
 
 /** Each call starts a new process. */
