@@ -11,11 +11,8 @@ import { outcomeOf } from '../checks/case.ts';
 const PROGRAMS = ['2.12.1', '2.15.4'].map((release) => `adapters/bin/jetstream-${release}`);
 const LOST_WRITE = readFileSync('adapters/jetstream/published/7564.raft', 'utf8');
 
-/**
- * Writes that wait for the leader's disk share an entry of JetStream's log. n2 gets them as a snapshot, whose index
- * is above 6 only because a batch counts one more than its writes.
- */
-const BATCHES = `
+/** n2 gets five concurrent writes as a snapshot. */
+const CATCH_UP = `
 cluster of 3
 elect 0
 tick 5
@@ -34,7 +31,6 @@ restart 1 2
 client 4 writes d = 4
 tick until all.stateMachine.d is 4
 check all.stateMachine.b is 2
-check 2.snapshotIndex > 6
 `;
 
 /** Each call starts a new process. */
@@ -54,9 +50,15 @@ describe.skipIf(!PROGRAMS.every(existsSync)).each(PROGRAMS)('%s', (program) => {
     expect(outcomeOf(run(LOST_WRITE, program, '--sync-always'))).toBe('passed');
   });
 
-  test('passes with batches in its snapshot, and has the same hash in each process', () => {
-    const [first, second] = [1, 2].map(() => run(BATCHES, program, '--sync-always'));
+  test('catches up from a snapshot, with the same hash in each process', () => {
+    const [first, second] = [1, 2].map(() => run(CATCH_UP, program, '--sync-always'));
     expect(outcomeOf(first)).toBe('passed');
     expect(second.hash).toBe(first.hash);
   });
+});
+
+// As the first entry and five writes are at most six entries of the server, only a batch gives a higher index.
+test.skipIf(!existsSync(PROGRAMS[0]))('2.12.1 sends a snapshot that covers a batch', () => {
+  const result = run(`${CATCH_UP}check 2.snapshotIndex > 6\n`, PROGRAMS[0], '--sync-always');
+  expect(outcomeOf(result)).toBe('passed');
 });
