@@ -2,8 +2,8 @@
 
 package main
 
-// Reads the files of the stream's Raft group. A twin uses the server's own file store. That takes locks and
-// repairs the files, so a view reads the blocks of the log by itself.
+// Reads the files of the stream's Raft group. The server's own reader takes locks and repairs the files, so a view
+// cannot call it, and it would triple the cost of a twin.
 
 import (
 	"bytes"
@@ -13,6 +13,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/klauspost/compress/s2"
 	"github.com/minio/highwayhash"
@@ -22,50 +24,54 @@ import (
 )
 
 const (
+	groupsFolder = dataFolder + "/jetstream/$SYS/_js_/"
 	// A stream's group has a name such as S-R3F-1a2b3c4d.
-	groupPrefix  = "S-R"
-	groupFolders = dataFolder + "/jetstream/$SYS/_js_/" + groupPrefix + "*"
-	termFile     = "tav.idx"
-	blockFiles   = "msgs/*.blk"
-	snapshots    = "snapshots/snap.*"
-	blockBytes   = 4 << 20
+	groupPrefix = "S-R"
 )
 
-var recoveryFiles = []string{groupFolders + "/" + termFile, groupFolders + "/msgs", groupFolders + "/" + snapshots}
+var recoveryFiles = []string{
+	groupsFolder + groupPrefix + "*/tav.idx",
+	groupsFolder + groupPrefix + "*/msgs/*.blk",
+	groupsFolder + groupPrefix + "*/snapshots/snap.*[0-9]",
+}
 
 var order = binary.LittleEndian
 
 // recoverLog returns what the stream's Raft node finds when it starts.
 func recoverLog(*sockets.Host) sockets.View {
-	renewIDs()
-	return storedView(loadLog)
-}
-
-// A logReader returns the entries of a group that follow an index without a gap.
-type logReader func(folder string, after uint64) []sockets.Entry
-
-func storedView(read logReader) sockets.View {
 	view := sockets.View{Role: "follower", Term: uint64(0), Commit: 0}
 	// There are several groups only if the cluster has forgotten the stream, and has created it again.
-	for _, folder := range must(filepath.Glob(groupFolders)) {
-		if stored := readGroup(folder, read); stored.Term.(uint64) >= view.Term.(uint64) {
+	for _, name := range namesIn(groupsFolder) {
+		if !strings.HasPrefix(name, groupPrefix) {
+			continue
+		}
+		if stored := readGroup(groupsFolder + name); stored.Term.(uint64) >= view.Term.(uint64) {
 			view = stored
 		}
 	}
 	return view
 }
 
-func readGroup(folder string, read logReader) sockets.View {
+// namesIn returns nothing for a folder that is not there.
+func namesIn(folder string) (names []string) {
+	entries, _ := os.ReadDir(folder)
+	for _, entry := range entries {
+		names = append(names, entry.Name())
+	}
+	return names
+}
+
+func readGroup(folder string) sockets.View {
 	var snapshot position
-	for _, file := range must(filepath.Glob(folder + "/" + snapshots)) {
-		if one := positionOf(file); one.term > snapshot.term || one.term == snapshot.term && one.index > snapshot.index {
+	for _, name := range namesIn(folder + "/snapshots") {
+		if one := positionOf(name); one.term > snapshot.term || one.term == snapshot.term && one.index > snapshot.index {
 			snapshot = one
 		}
 	}
-	log := read(folder, snapshot.index)
+	log := readLog(folder, snapshot.index)
 	var term uint64
 	var vote string
-	if content, _ := os.ReadFile(folder + "/" + termFile); len(content) >= 8 {
+	if content, _ := os.ReadFile(folder + "/tav.idx"); len(content) >= 8 {
 		term, vote = order.Uint64(content), string(content[8:])
 	}
 	lastTerm := snapshot.term
@@ -84,37 +90,22 @@ func readGroup(folder string, read logReader) sockets.View {
 type position struct{ term, index uint64 }
 
 // positionOf reads the name of a snapshot's file. It is zero for any other name.
-func positionOf(file string) (p position) {
-	if file == "" {
-		return p
-	}
-	const format = "snap.%d.%d"
-	name := filepath.Base(file)
-	if _, err := fmt.Sscanf(name, format, &p.term, &p.index); err != nil || name != fmt.Sprintf(format, p.term, p.index) {
+func positionOf(file string) position {
+	numbers, isSnapshot := strings.CutPrefix(filepath.Base(file), "snap.")
+	first, second, _ := strings.Cut(numbers, ".")
+	term, termErr := strconv.ParseUint(first, 10, 64)
+	index, indexErr := strconv.ParseUint(second, 10, 64)
+	if !isSnapshot || termErr != nil || indexErr != nil {
 		return position{}
 	}
-	return p
+	return position{term, index}
 }
 
-func loadLog(folder string, after uint64) (log []sockets.Entry) {
-	store := must(newFileStore(
-		server.FileStoreConfig{StoreDir: folder, BlockSize: blockBytes},
-		server.StreamConfig{Name: filepath.Base(folder), Storage: server.FileStorage},
-	))
-	for {
-		message, err := loadMessage(store, after+uint64(len(log))+1, nil)
-		if err != nil {
-			return log
-		}
-		log = append(log, entryOf(sockets.Field[[]byte](message, "msg")))
-	}
-}
-
+// readLog returns the entries that follow an index without a gap. If two blocks have an index, the first counts.
 func readLog(folder string, after uint64) (log []sockets.Entry) {
 	var blocks []int
-	for _, file := range must(filepath.Glob(folder + "/" + blockFiles)) {
-		var number int
-		if _, err := fmt.Sscanf(filepath.Base(file), "%d.blk", &number); err == nil {
+	for _, name := range namesIn(folder + "/msgs") {
+		if number, err := strconv.Atoi(strings.TrimSuffix(name, ".blk")); err == nil {
 			blocks = append(blocks, number)
 		}
 	}

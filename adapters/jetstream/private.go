@@ -9,7 +9,6 @@ import (
 	"sync/atomic"
 	_ "unsafe" // for go:linkname
 
-	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nuid"
 )
 
@@ -47,14 +46,5 @@ var clockDone chan struct{}
 //
 //go:linkname usageFile github.com/nats-io/nats-server/v2/server/pse.procStatFile
 var usageFile string
-
-// fileStore stands for the server's type of that name.
-type fileStore struct{ _ byte }
-
-//go:linkname newFileStore github.com/nats-io/nats-server/v2/server.newFileStore
-func newFileStore(server.FileStoreConfig, server.StreamConfig) (*fileStore, error)
-
-//go:linkname loadMessage github.com/nats-io/nats-server/v2/server.(*fileStore).LoadMsg
-func loadMessage(store *fileStore, sequence uint64, into *server.StoreMsg) (*server.StoreMsg, error)
 
 var sharedVariables = []any{&ids, &peerNames, &clockTime, &clockUsers, &clockDone}

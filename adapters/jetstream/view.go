@@ -25,9 +25,9 @@ type viewer struct {
 }
 
 type logKey struct {
-	folder                  string
-	snapshotIndex           uint64
-	lastIndex, lastTerm, at uint64
+	folder                     string
+	snapshotIndex              uint64
+	lastIndex, lastTerm, bytes uint64
 }
 
 type storeKey struct {
@@ -42,7 +42,7 @@ func (n *node) view() sockets.View {
 		}
 	}
 	if n.raft == nil {
-		return storedView(readLog)
+		return recoverLog(n.host)
 	}
 	number := func(field string) uint64 { return sockets.Field[uint64](n.raft, field) }
 	view := sockets.View{
