@@ -111,7 +111,7 @@ export class StreamRpcs {
     const open = this.open.get(to) ?? [];
     const candidates = open.filter((request) =>
       this.hasNamedReplies
-        ? answers.includes(request.name)
+        ? answers.includes(request.name) && !this.missesSnapshot(message, request)
         : request.connection === connection &&
           (name === undefined || this.isEcho(message, name, request)),
     );
@@ -135,6 +135,22 @@ export class StreamRpcs {
     if (request === undefined) return;
     const open = this.open.getOrInsert(from, []);
     if (open.push(request) > OPEN_REQUESTS_MAX) open.shift();
+  }
+
+  /**
+   * If appends and snapshots share their reply, one that rejects entries or confirms fewer cannot be for the
+   * snapshot, which may be loaded long after later appends have been answered.
+   */
+  private missesSnapshot(message: KitRpc, request: OpenRequest): boolean {
+    const { description } = request;
+    const { append, snapshot } = this.server.rpcs ?? {};
+    if (description?.kind !== 'snapshot-request' || append?.reply !== snapshot?.reply) return false;
+    const asAppend = this.asResponse(message, { ...request, name: append?.name ?? '' });
+    const response = undefinedIfUnreadable(() =>
+      describeResponse(asAppend, description, description.term, this.server),
+    );
+    if (response === undefined || response.term !== description.term) return false;
+    return response.refused === true || (response.index ?? 0) < (description.index ?? 0);
   }
 
   /** Whether a connection's first message has no name and gets no reply, because this one fits the second. */
