@@ -22,6 +22,8 @@ export interface LagUnderLoad {
   readonly installs: number;
   /** Whether the node needs only entries, and their copies fill its link. */
   readonly isFloodedWithCopies: boolean;
+  /** Whether the node needs a snapshot of a server that is too large for the link. */
+  readonly hasOversizedSnapshot: boolean;
   readonly isLoadLight: boolean;
 }
 

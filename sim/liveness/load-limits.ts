@@ -51,6 +51,21 @@ export function isFloodedWithCopies(
   return new Set(starts).size < starts.length;
 }
 
+/**
+ * Whether a node needs a snapshot, and a server has sent one that takes over an election timeout on a link. A
+ * test chooses the bandwidth for `snapshot.padding`, but a server sends its own files. Real TCP would deliver
+ * those bit by bit, while a kit's connection sees nothing arrive, and breaks.
+ */
+export function hasOversizedSnapshot(
+  { raft, network: { bandwidth } }: CheckedWorld,
+  leader: RunningHostView,
+  { core }: RunningHostView,
+): boolean {
+  if (raft.about.server === undefined || !bandwidth) return false;
+  if (core.log.lastIndex >= leader.core.log.baseIndex) return false;
+  return bandwidth.largestChunk > bandwidth.rate * leader.options.electionTimeoutTicksMin;
+}
+
 /** The longest round after which a member counts as caught up. */
 export function shortRoundTicks(world: CheckedWorld, leader: RunningHostView): number {
   return leader.options.electionTimeoutTicksMin + 2 * roundTicks(world, leader);

@@ -22,6 +22,7 @@ import {
   answerTicks,
   catchUpTicksUnderLoad,
   hasTimeForHeartbeats,
+  hasOversizedSnapshot,
   isFloodedWithCopies,
   isLoadLight,
   shortRoundTicks,
@@ -217,6 +218,7 @@ class SteadyLoadWatch implements Listener<CheckedWorld> {
       installs,
       isLoadLight: isLight,
       isFloodedWithCopies: installs === 0 && isFloodedWithCopies(world, leader, host),
+      hasOversizedSnapshot: hasOversizedSnapshot(world, leader, host),
     });
   }
 

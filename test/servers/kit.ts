@@ -15,6 +15,8 @@ import { type Design, Raft, type Rpc } from './raft.ts';
 export interface Shape extends Design {
   readonly firstIndex?: 0;
   readonly hasSentinel?: true;
+  /** The size of a message with a snapshot, at least. */
+  readonly snapshotBytes?: number;
   readonly hidesStore?: true;
   /** The view has `members`: those of the log, or by a mistake always those of the snapshot. */
   readonly showsMembers?: 'of the log' | 'of the snapshot';
@@ -29,6 +31,7 @@ interface Body {
   id: string;
   name?: string;
   content: Rpc;
+  padding?: string;
   stream?: { id: string; position: number };
 }
 
@@ -159,7 +162,8 @@ class Node {
   }
 
   private send(to: number, name: string, body: Body): void {
-    const { index, commit = 0 } = body.content;
+    const { index, commit = 0, snapshot } = body.content;
+    if (snapshot && this.shape.snapshotBytes) body.padding = ' '.repeat(this.shape.snapshotBytes);
     const fields = JSON.stringify({
       ...body.content,
       index: name === 'vote' ? Math.max(0, this.own(index)) : this.own(index),

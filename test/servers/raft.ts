@@ -21,6 +21,8 @@ export interface Design {
   /** A rejection of a vote leaves before the term that it has adopted is saved. */
   readonly rejectsBeforeSave?: true;
   readonly neverCompacts?: true;
+  /** A follower that needs a snapshot also gets empty requests after index 0. */
+  readonly sendsHeartbeatsPastSnapshots?: true;
   /** It drops a request that is longer than this, as web frameworks do. */
   readonly requestBytesMax?: number;
   /** Its handlers sleep for so many ticks before they look whether a write is applied. */
@@ -381,6 +383,8 @@ export class Raft {
     const { snapshot, round, now } = this;
     const peer = this.peer(to);
     const isCompacted = peer.next <= snapshot.index && !this.has('no InstallSnapshot');
+    if (isCompacted && this.design.sendsHeartbeatsPastSnapshots)
+      this.ask(to, 'append', { entries: [], commit: 0 }, () => undefined);
     const index = Math.max(peer.next - 1, snapshot.index);
     const batch = this.has('unlimited batches') ? Infinity : BATCH_ENTRIES;
     const entries = isCompacted ? [] : this.log.slice(index - snapshot.index).slice(0, batch);

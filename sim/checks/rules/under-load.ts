@@ -24,12 +24,18 @@ export const behindUnderLoad = rule({
       still:
         'the rule applies to snapshots and to any other link, and the node catches up once the load ends',
     },
+    'oversized-snapshot': {
+      when: 'a server’s snapshot is one message that takes over an election timeout on its link, and the kit may take it for lost',
+      still:
+        'the rule applies to smaller snapshots and faster links, and the node catches up once the load ends',
+    },
   },
   on: {
     lagsUnderLoad(check, { id, name, core }, lag) {
       const { leader, ticks, installs, isLoadLight, isFloodedWithCopies } = lag;
       if (!isLoadLight) return check.exempt('heavy-load');
       if (isFloodedWithCopies) return check.exempt('resent-entries');
+      if (lag.hasOversizedSnapshot) return check.exempt('oversized-snapshot');
       const { commitIndex, lastApplied, log } = leader.core;
       const snapshots = installs === 1 ? '1 snapshot' : `${installs} snapshots`;
       check.fail(id, {

@@ -20,7 +20,19 @@ const LONE_CAMPAIGN = 'cut 2 -> {0 1}; clock 2 runs 100%; tick until 2.term is 3
 const N1_LEADS =
   'clock 0 runs 1%; clock 1 runs 100%; tick until 1 is leader; tick 3; clock 1 runs 1%';
 
+const LARGE_SNAPSHOTS = { snapshotBytes: 200_000, sendsHeartbeatsPastSnapshots: true } as const;
+const RETURNS_OVER_THIN_LINK =
+  'cluster of 3; elect 0; set network.bandwidth to 200; keep 2 clients busy; crash 2; tick 60; restart 2; tick 700; no convergence';
+
 export const SERVERS = {
+  'behind-under-load/oversized-snapshot': {
+    legal: { lines: RETURNS_OVER_THIN_LINK, library: viewedServer(LARGE_SNAPSHOTS) },
+    bug: {
+      lines: RETURNS_OVER_THIN_LINK,
+      library: viewedServer({ ...LARGE_SNAPSHOTS, bug: 'no InstallSnapshot' }),
+      mistake: 'never sends its large snapshot',
+    },
+  },
   'old-leader-obeyed/waiting-messages': {
     legal: {
       lines: `${HELD_UP}; tick 3; ${N1_LEADS}; ${LONE_CAMPAIGN}; clock 0 runs 100%; tick 150`,
