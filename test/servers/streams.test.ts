@@ -141,16 +141,17 @@ test('a match index says what a reply acknowledges', () => {
   expect(exchange(server, [append(0, 1), append(0, 7)], replies)).toEqual(['has 7', 'has 1']);
 });
 
-test('a shared reply is for a snapshot only if it confirms that much', () => {
+test('a shared reply is for a snapshot only if it confirms its index', () => {
   const rpcs = {
     append: { name: 'append', reply: 'ack', matchIndex: 'match' },
     snapshot: { name: 'snapshot', reply: 'ack' },
   };
   const snapshot = { type: 'snapshot', term: 2, lastIncludedIndex: 6, lastIncludedTerm: 2 };
   const ack = (success: boolean, match: number) => ({ type: 'ack', term: 2, success, match });
-  const replies = [ack(false, 7), ack(true, 3), ack(true, 6)];
+  const replies = [ack(false, 7), ack(true, 3), { ...ack(true, 8), term: 4 }, ack(true, 6)];
   expect(exchange({ ...CALLS, rpcs }, [append(7, 0), snapshot], replies)).toEqual([
     'rejects 7',
+    undefined,
     undefined,
     'has 6',
   ]);

@@ -138,7 +138,7 @@ export class StreamRpcs {
   }
 
   /**
-   * If appends and snapshots share their reply, one that rejects entries or confirms fewer cannot be for the
+   * If appends and snapshots share their reply, one that rejects entries or confirms another index cannot be for the
    * snapshot, which may be loaded long after later appends have been answered.
    */
   private missesSnapshot(message: KitRpc, request: OpenRequest): boolean {
@@ -149,8 +149,10 @@ export class StreamRpcs {
     const response = undefinedIfUnreadable(() =>
       describeResponse(asAppend, description, description.term, this.server),
     );
-    if (response === undefined || response.term !== description.term) return false;
-    return response.refused === true || (response.index ?? 0) < (description.index ?? 0);
+    if (response === undefined) return false;
+    return response.refused === true
+      ? response.term <= description.term
+      : response.index !== description.index;
   }
 
   /** Whether a connection's first message has no name and gets no reply, because this one fits the second. */
