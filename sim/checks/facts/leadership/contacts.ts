@@ -120,7 +120,8 @@ export class Contacts extends FactTracker {
   heardLeader(host: HostView, node: NodeView, term: Term): void {
     if (term !== this.term || term !== node.currentTerm) return;
     const contact = this.contacts[host.id];
-    const isPlain = !this.hasRpcs && !isBlockedByWrite(this.world, host) && !this.isUnread(node);
+    const isPlain =
+      !this.hasRpcs && !isBlockedByWrite(this.world, host) && !this.mayBeUnread(host, node);
     const hearing = isPlain ? 'heard' : leaderRequestOutcome(this.world, host, node);
     if (hearing === 'heard') contact.heardAt = host.clock.ownTicks;
     else if (hearing === 'rejected') contact.rejectedAt = host.clock.ownTicks;
@@ -139,6 +140,13 @@ export class Contacts extends FactTracker {
     if (this.hasRpcs) this.noteResponse(host, this.contacts[by], response);
     else if (!isBlockedByWrite(this.world, host))
       this.contacts[by].answeredAt = host.clock.ownTicks;
+  }
+
+  /** A paused goroutine may be the one that reads the message. */
+  private mayBeUnread({ goroutines }: HostView, node: NodeView): boolean {
+    if (node.isMirror !== true) return false;
+    const pauses = this.world.raft.library?.hasNotice(node, 'paused') === true;
+    return pauses || goroutines.waiting > 0 || this.isUnread(node);
   }
 
   /** Whether the message that a server has just got stays on its TCP connection, which is held up or dead. */
