@@ -10,9 +10,11 @@ import { outcomeOf } from '../checks/case.ts';
 
 const programOf = (release: string) => `adapters/bin/etcd-server-${release}`;
 
-function outcomeOn(release: string, issue: string): string {
-  const file = `adapters/etcd-server/published/${issue}.raft`;
-  const { tests } = parseFile(file, readFileSync(file, 'utf8'));
+const published = (issue: string) =>
+  readFileSync(`adapters/etcd-server/published/${issue}.raft`, 'utf8');
+
+function outcomeOn(release: string, text: string): string {
+  const { tests } = parseFile('etcd.raft', text);
   const raft = new Adapter(() => new AdapterProcess([programOf(release)], 60_000));
   try {
     return outcomeOf(runTest(tests[0], { raft }));
@@ -26,7 +28,13 @@ describe.skipIf(!['3.5.2', '3.7.5'].map(programOf).every(existsSync))('the etcd 
     ['13766', 'store-differs'],
     ['14370', 'own-write-counted-early'],
   ])('shows its issue %s as %s in 3.5.2, and not in 3.7.5', (issue, rule) => {
-    expect(outcomeOn('3.5.2', issue)).toBe(rule);
-    expect(outcomeOn('3.7.5', issue)).toBe('passed');
+    expect(outcomeOn('3.5.2', published(issue))).toBe(rule);
+    expect(outcomeOn('3.7.5', published(issue))).toBe('passed');
+  });
+
+  test('starts a member whose addition is requested before the cluster has its version', () => {
+    const lines =
+      'cluster of 3; isolate 2; elect 0; add 3; tick 10; heal; eventually 3 follows leader';
+    expect(outcomeOn('3.7.5', lines.replaceAll('; ', '\n'))).toBe('passed');
   });
 });

@@ -3,6 +3,7 @@
 import type { Program } from '../programs.ts';
 import { COATY } from './coaty.ts';
 import { ETCD } from './etcd.ts';
+import { ETCD_SERVER } from './etcd-server.ts';
 import { HASHICORP } from './hashicorp.ts';
 import { JRAFT } from './jraft.ts';
 import { KRAFT } from './kraft.ts';
@@ -20,6 +21,7 @@ export { EXEMPTIONS, FINDERS, type Impact, IMPACTS, type Label } from './label.t
 export const LABELS: Readonly<Record<string, Labels | undefined>> = {
   coaty: COATY,
   etcd: ETCD,
+  'etcd-server': ETCD_SERVER,
   hashicorp: HASHICORP,
   jraft: JRAFT,
   kraft: KRAFT,
