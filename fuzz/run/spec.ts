@@ -78,12 +78,14 @@ export function specText(spec: RunSpec, about?: Implementation, oldCodeMax = 0):
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
   const tuning = TUNINGS[edition];
-  const size = overrides.nodes ?? drawFrom(dice('nodes'), sizesFor(about, tuning.voters));
-  const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
   const staged = atStage(about ?? CORE.about, spec.stage);
+  const isPausing = hasCrashesInPauses(spec, staged);
+  const sizes = sizesFor(about, isPausing ? SMALL_CLUSTERS : tuning.voters);
+  const size = overrides.nodes ?? drawFrom(dice('nodes'), sizes);
+  const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
   const excludes = (fault: ExcludableFault): boolean => excludesFault(staged, fault);
   const delays = about?.model?.electionTimeoutTicksMin ?? 0;
-  const timing = hasCrashesInPauses(spec, staged)
+  const timing = isPausing
     ? fineTiming(delays)
     : excludes('timing-faults')
       ? { ...USUAL_TIMING, shortest: delays }
@@ -260,6 +262,8 @@ const USUAL_TIMEOUT = 10;
 const CALM_PHASE_PERCENT = 20;
 const CALM_TICKS = [150, 300, 600];
 const FINE_TIMEOUT = 40;
+/** A crash during a pause damages one node, so more nodes would only make the steady writes cost more. */
+const SMALL_CLUSTERS: Distribution = { values: [3, 1], weights: [85, 15] };
 
 function hasCrashesInPauses(spec: RunSpec, about: Implementation): boolean {
   const { profile, overrides, edition = NEWEST_EDITION } = spec;

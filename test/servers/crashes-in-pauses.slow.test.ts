@@ -47,9 +47,9 @@ function seedsWithFineTicks(raft: Adapter, edition?: EditionName): number[] {
   return seeds.filter((seed) => /electionTimeout 40\.\.80(?!, heartbeat)/.test(text(seed)));
 }
 
-slow.test('about one run in seven has them, but none without places, or of edition 2.0', () => {
-  expect(seedsWithFineTicks(serverWith(NAMES)).length).toBeGreaterThan(15);
-  expect(seedsWithFineTicks(serverWith(NAMES)).length).toBeLessThan(45);
+slow.test('about one run in ten has them, but none without places, or of edition 2.0', () => {
+  expect(seedsWithFineTicks(serverWith(NAMES)).length).toBeGreaterThan(10);
+  expect(seedsWithFineTicks(serverWith(NAMES)).length).toBeLessThan(35);
   expect(seedsWithFineTicks(serverWith([]))).toEqual([]);
   expect(seedsWithFineTicks(serverWith(NAMES), '2.0')).toEqual([]);
 });

@@ -177,7 +177,7 @@ export const OVERLAPPING_FAULTS = {
   'crashes-in-pauses': {
     help: 'Under steady writes, a server crashes while a goroutine waits, at its places in turn.',
     family: 'nodes',
-    likelihood: 15,
+    likelihood: 12,
     weight: 1,
     isSequence: true,
     causes: ['crashes', 'clients'],
