@@ -71,6 +71,23 @@ it('ignores a log that is cut for a snapshot, until its first index has moved to
   expect(follower.log.last.entry).toMatchObject({ index: 5, term: 3 });
 });
 
+it.each([
+  [undefined, 3],
+  [3, 3],
+  [4, 4],
+])(
+  'takes no-ops that seem shifted by a compaction, if it confirms index %s: up to %i',
+  (index, last) => {
+    const follower = nodeWith([3, 3, 3]);
+    follower.noteSent([
+      index === undefined ? undefined : { kind: 'append-response', term: 3, index },
+    ]);
+    const compacted = { ...viewOf([3, 3, 3], 1), snapshotIndex: 1, snapshotTerm: 3, logStart: 2 };
+    follower.update(compacted, true, false, {});
+    expect(follower.log.last.index).toBe(last);
+  },
+);
+
 it('explains a late snapshot after it has heard a node that restarted from a newer one', () => {
   const { last } = nodeWith([1, 3, 3]).log;
   const semantics = { hasSessions: false, membersCountOnAppend: true };

@@ -42,6 +42,8 @@ export class ServerMemoryTracker {
   private leader = { id: NOBODY, term: 0 };
   /** The last entry that `leader` has offered in its latest requests, or 0 after a snapshot. */
   private offeredIndex = 0;
+  /** The highest index that the node's latest messages confirm or carry. */
+  private claimedIndex = 0;
   /** The snapshot and compaction indexes last reported. They can lag behind `log`: see `reportSnapshot`. */
   private reported: { snapshot: number; compacted: number };
 
@@ -78,6 +80,15 @@ export class ServerMemoryTracker {
     if (kind !== 'append-request') this.offeredIndex = 0;
     // A heartbeat offers nothing. It may follow a snapshot that the node is still writing.
     else this.offeredIndex = entries > 0 ? index + entries : Math.min(this.offeredIndex, index);
+  }
+
+  /** Call it with the messages that come with a view, before `update`. */
+  noteSent(messages: readonly (RaftMessageFields | undefined)[]): void {
+    this.claimedIndex = 0;
+    for (const { kind, refused, index = 0, entries = 0 } of messages.filter((one) => !!one)) {
+      if (kind === 'append-request' || (kind === 'append-response' && refused !== true))
+        this.claimedIndex = Math.max(this.claimedIndex, index + entries);
+    }
   }
 
   /**
@@ -172,8 +183,10 @@ export class ServerMemoryTracker {
     const hasLostApplied = !isRepaired && log.last.agreedIndex(this.log.last) < applied;
     const isCut =
       view.logStart === this.view.logStart && view.items.length < this.view.items.length;
+    // A whole compaction and as many new no-ops look like a shift too, until the node claims the new ones.
+    const hasGrown = this.claimedIndex > this.log.last.index;
     return (
-      areEntriesShifted(this.view, view) ||
+      (areEntriesShifted(this.view, view) && !hasGrown) ||
       (isCut && hasLostApplied) ||
       log.compacted > log.snapshot.index
     );
