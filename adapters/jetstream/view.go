@@ -5,6 +5,7 @@ package main
 // The state of the stream's Raft group and the stream's messages, from private fields of the server.
 
 import (
+	"math"
 	"reflect"
 	"strings"
 
@@ -49,13 +50,15 @@ func (n *node) view() sockets.View {
 		Role: "follower", Term: number("term"), Vote: sockets.Field[string](n.raft, "vote"),
 		Commit: number("commit"), Applied: number("applied"),
 	}
+	// An entry is in the file before the node counts it. But a node that has stopped may not have read its whole log.
+	lastIndex := uint64(math.MaxUint64)
 	if state := n.raft.State(); state != server.Closed {
-		view.Role = state
+		view.Role, lastIndex = state, number("pindex")
 	}
 	snapshot := positionOf(sockets.Field[string](n.raft, "snapfile"))
 	view.SnapshotIndex, view.SnapshotTerm = snapshot.index, snapshot.term
 	// The Raft node keeps its log only in files, to which it writes each entry at once.
-	key := logKey{sockets.Field[string](n.raft, "sd"), snapshot.index, number("pindex"), number("pterm"), number("bytes")}
+	key := logKey{sockets.Field[string](n.raft, "sd"), snapshot.index, lastIndex, number("pterm"), number("bytes")}
 	if key != n.logKey {
 		n.log, n.logKey = readLog(key.folder, snapshot.index), key
 		n.log = n.log[:min(uint64(len(n.log)), max(key.lastIndex, snapshot.index)-snapshot.index)]

@@ -53,7 +53,15 @@ export const LIBRARIES: readonly Program[] = [
 ];
 
 /** Only a server's newest release has a list. A faulty release has the tests in its adapter's `published/`. */
-export const SERVERS: readonly Program[] = [server('the etcd server', 'etcd-server', '3.7.5')];
+export const SERVERS: readonly Program[] = [
+  server('the etcd server', 'etcd-server', '3.7.5'),
+  server('NATS JetStream', 'jetstream', '2.15.4'),
+  {
+    ...server('NATS JetStream', 'jetstream', '2.15.4-sync-always'),
+    version: '2.15.4 with SyncAlways',
+    adapter: 'adapters/bin/jetstream-2.15.4 --sync-always',
+  },
+];
 
 export const PROGRAMS: readonly Program[] = [...LIBRARIES, ...SERVERS];
 

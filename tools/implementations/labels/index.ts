@@ -5,6 +5,7 @@ import { COATY } from './coaty.ts';
 import { ETCD } from './etcd.ts';
 import { ETCD_SERVER } from './etcd-server.ts';
 import { HASHICORP } from './hashicorp.ts';
+import { JETSTREAM } from './jetstream.ts';
 import { JRAFT } from './jraft.ts';
 import { KRAFT } from './kraft.ts';
 import type { Label, Labels } from './label.ts';
@@ -23,6 +24,7 @@ export const LABELS: Readonly<Record<string, Labels | undefined>> = {
   etcd: ETCD,
   'etcd-server': ETCD_SERVER,
   hashicorp: HASHICORP,
+  jetstream: JETSTREAM,
   jraft: JRAFT,
   kraft: KRAFT,
   libraft: LIBRAFT,
