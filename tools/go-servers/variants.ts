@@ -56,7 +56,7 @@ const MEMBERS: readonly Edit[] = [
   ['raft.go', 'len(r.peers)/2', 'len(r.voters())/2'],
   ['raft.go', 'if to == r.id', '$& || !slices.Contains(r.voters(), to)'],
   ['raft.go', 'term, index := ', 'if err := r.complete(&entry); err != nil { return err }; $&'],
-  ['raft.go', 'r.acknowledge(to, last)', 'if r.role == "leader" { $& }'],
+  ['raft.go', 'handle(reply)', 'if r.role != "follower" { $& }'],
   ['raft.go', 'if r.commit >= ', 'if r.isRemoved() { r.role = "follower" }; $&'],
   [
     'raft.go',
