@@ -60,8 +60,8 @@ const MEMBERS: readonly Edit[] = [
   ['raft.go', 'if r.commit >= ', 'if r.isRemoved() { r.role = "follower" }; $&'],
   [
     'raft.go',
-    'takeSnapshot() {',
-    '$& r.Log[r.commit-r.SnapshotIndex].Voters, _ = r.configurationAt(r.commit)',
+    'r.Log, r.SnapshotIndex, r.Snapshot = r.Log[',
+    'r.Log[r.commit-r.SnapshotIndex].Voters, _ = r.configurationAt(r.commit); $&',
   ],
   ['raft.go', 'LastIncludedTerm int', '$&; Voters []int'],
   ['raft.go', 'r.Log[0].Term,', '$& r.Log[0].Voters,'],
