@@ -60,14 +60,12 @@ export function sharedConnectionLack(test: TestCase, gaps: readonly Gap[]): Lack
 /** Set if the cluster has not formed, and a fault may be the reason. `lastFaultAt` hides a fault in tick 0. */
 export function unformedLack(world: World): Lack | undefined {
   if (!needsAllToForm(world)) return undefined;
-  const ids = world.nodes.map(({ id }) => id);
-  const isAway = (id: number): boolean =>
-    !world.node(id).isLive || ids.some((other) => world.network.isCut(id, other));
-  if (world.lastFaultAt === 0 && !ids.some(isAway)) return undefined;
+  const { network, nodes, lastFaultAt } = world;
+  const isCalm = network.isReliable && !network.hasObstacles && nodes.every(({ isLive }) => isLive);
+  if (lastFaultAt === 0 && isCalm) return undefined;
   return {
     code: 'server-not-formed',
-    reason:
-      'its cluster needs all voters to form, and a fault of the test comes before that',
+    reason: 'its cluster needs all voters to form, and a fault of the test comes before that',
   };
 }
 

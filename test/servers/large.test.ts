@@ -54,6 +54,7 @@ test.each([
 
 test.each([
   { lines: 'crash 2; check 1.term > 99', formsWithAll: true, verdict: 'skipped' },
+  { lines: 'lose 20%; check 1.term > 99', formsWithAll: true, verdict: 'skipped' },
   { lines: 'check 1.term > 99', formsWithAll: true, verdict: 'failed' },
   { lines: 'crash 2; check 1.term > 99', formsWithAll: false, verdict: 'failed' },
   { lines: 'elect 0; tick 5; crash 2; check 1.term > 99', formsWithAll: true, verdict: 'failed' },
