@@ -62,7 +62,7 @@ slow.test('such a run tries each place, and crashes a node only while its gorout
     const text = run.planText();
     expect(run.result().verdict).toBe('passed');
     expect(NAMES.filter((name) => !text.includes(`pause goroutines at "${name}"`))).toEqual([]);
-    expect(text.match(/^crash .* for [123]$/gm)).toHaveLength(1);
+    expect(text.match(/^crash .* for \d+$/gm)).toHaveLength(1);
     const faults = run
       .takeEvents()
       .flatMap(({ change }) => change ?? [])

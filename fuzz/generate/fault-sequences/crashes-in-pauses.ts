@@ -23,12 +23,15 @@ import {
 } from './parts.ts';
 
 /** How many places are paused together. Many get through a long list, but one pause can keep a goroutine from the next. */
-const GROUP_SIZES = [2, 4, 4, 8, 16];
+const GROUP_SIZES = [3, 4, 6, 8, 16];
 /** The most places that are paused for one event. */
 const QUIET_PLACES_MAX = 24;
-/** A sequence ends after this many tries, or this many crashes. */
-const TRIES_MAX = 10;
-const CRASHES_MAX = 4;
+/** A sequence begins no further try after this many election timeouts. */
+const TIMEOUTS_MAX = 5;
+/** How often a try has an event while some places are untried. An event takes as long as several other tries. */
+const EVENT_PERCENTS = [0, 0, 50];
+/** Once a goroutine waits, later writes only queue behind these. */
+const WRITES_IN_PAUSE_MAX = 3;
 /** The load stops while this many of its writes have no answer. */
 const OPEN_WRITES_MAX = 8;
 
@@ -39,8 +42,9 @@ interface Turn {
   /** The places that writes alone have not reached. */
   readonly quiet: readonly string[];
   readonly groupSize: number;
-  readonly tries: number;
-  readonly crashes: number;
+  readonly eventPercent: number;
+  /** The tick from which no further try begins. */
+  readonly until: number;
 }
 
 /** Something that may lead goroutines to the places. The pauses begin between `before` and `during`. */
@@ -62,28 +66,37 @@ export function crashesInPauses(context: GeneratorContext): GeneratorStep {
     .map((name) => ({ name, rank: dice.between(0, 1_000_000) }))
     .sort((one, other) => one.rank - other.rank)
     .map(({ name }) => name);
-  const turn = { untried, quiet: [], groupSize: dice.pick(GROUP_SIZES), tries: 0, crashes: 0 };
-  return untried.length > 0 && [waitForLeader, writes(2), nextTry(turn)];
+  const begin: GeneratorStep = (later) =>
+    nextTry({
+      untried,
+      quiet: [],
+      groupSize: later.dice.pick(GROUP_SIZES),
+      eventPercent: later.dice.pick(EVENT_PERCENTS),
+      until: later.world.now + TIMEOUTS_MAX * minElectionTimeoutOf(later),
+    });
+  return untried.length > 0 && [waitForLeader, writes(2), begin];
 }
 
 function nextTry(turn: Turn): GeneratorStep {
   return (context) => {
     const { dice, world } = context;
-    const { untried, quiet, groupSize, tries, crashes } = turn;
+    const { untried, quiet, groupSize, eventPercent, until } = turn;
     const leader = presumedLeader(world);
-    if (leader?.isLive !== true || tries === TRIES_MAX || crashes === CRASHES_MAX) return null;
-    const hasEvent = untried.length === 0 || (quiet.length > 2 * groupSize && dice.chance(40));
+    if (leader?.isLive !== true || world.now >= until) return null;
+    const hasEvent =
+      untried.length === 0 || (quiet.length > 2 * groupSize && dice.chance(eventPercent));
     const places = hasEvent ? quiet.slice(-QUIET_PLACES_MAX) : untried.slice(0, groupSize);
     const occasion = (hasEvent ? drawEvent : writesAlone)(context, leader.id);
     const goOn = (reached: readonly string[]): GeneratorStep => {
       const rest = places.filter((place) => !reached.includes(place));
       const later = untried.slice(groupSize);
-      // A goroutine that waits may have kept others from the rest of the group.
+      // A goroutine that waits may have kept others from the rest of the group, so those get another turn.
       const lists = hasEvent
         ? { quiet: quiet.filter((place) => !reached.includes(place)) }
-        : { untried: reached.length > 0 ? [...later, ...rest] : later, quiet: [...quiet, ...rest] };
-      const crashed = crashes + Math.sign(reached.length);
-      return nextTry({ ...turn, ...lists, tries: tries + 1, crashes: crashed });
+        : reached.length > 0
+          ? { untried: [...later, ...rest] }
+          : { untried: later, quiet: [...quiet, ...rest] };
+      return nextTry({ ...turn, ...lists });
     };
     return places.length > 0 && [occasion.before ?? null, pauseAndCrash(places, occasion, goOn)];
   };
@@ -98,10 +111,8 @@ function pauseAndCrash(
   return (context) => {
     const { dice, world } = context;
     // Long enough for the node's periodic work, and mostly too short for an election.
-    const hold = dice.between(
-      1,
-      Math.ceil(minElectionTimeoutOf(context) / dice.pick([4, 4, 4, 1])),
-    );
+    const timeout = minElectionTimeoutOf(context);
+    const hold = Math.ceil((timeout * dice.pick([1, 5, 10, 15, 15, 20, 25, 75])) / 100);
     const end = world.now + patience + hold + 1;
     const caught = ({ world: { nodes } }: GeneratorContext, place: string): number =>
       victims.reduce((sum, id) => sum + (nodes.at(id)?.goroutines.caught.get(place) ?? 0), 0);
@@ -112,18 +123,21 @@ function pauseAndCrash(
       const left = end - later.world.now - 1;
       if (left < 0 || reached(later).length === 0)
         return left > hold ? [writes(1), watch] : goOn([]);
-      const crash: GeneratorStep = (last) => [crashAndRecover(victims), goOn(reached(last))];
-      return [writes(Math.min(hold, left)), crash];
+      const crash: GeneratorStep = (last) => [crashAndRecover(victims, end), goOn(reached(last))];
+      const ticks = Math.min(hold, left);
+      const idle = ticks - WRITES_IN_PAUSE_MAX;
+      return [writes(Math.min(ticks, WRITES_IN_PAUSE_MAX)), idle > 0 && `tick ${idle}`, crash];
     };
     const target = `on ${nodeSetText(victims)} for ${end - world.now}`;
     return [places.map((place) => `pause goroutines at ${quoted(place)} ${target}`), during, watch];
   };
 }
 
-function crashAndRecover(victims: readonly NodeId[]): GeneratorStep {
+/** The nodes stay down until their pauses end in the tick `end`, or those would disturb the next try. */
+function crashAndRecover(victims: readonly NodeId[], end: number): GeneratorStep {
   return (context) => {
     const live = ids(liveNodes(context)).filter((id) => victims.includes(id));
-    const ticks = context.dice.between(1, 3);
+    const ticks = end - context.world.now + context.dice.between(1, 2);
     const follow = (later: GeneratorContext): boolean => {
       const leader = later.world.leader()?.id;
       return leader !== undefined && allFollow(live, leader)(later);
@@ -131,7 +145,7 @@ function crashAndRecover(victims: readonly NodeId[]): GeneratorStep {
     return (
       live.length > 0 && [
         [`crash ${live.join(' ')} for ${ticks}`, `tick ${ticks + 1}`],
-        [waitForLeader, waitUntil(follow, minElectionTimeoutOf(context)), writes(2)],
+        [waitForLeader, waitUntil(follow, minElectionTimeoutOf(context)), writes(1)],
       ]
     );
   };
@@ -143,25 +157,24 @@ function waitForLeader(context: GeneratorContext): GeneratorStep {
   return waitUntil(hasLeader, 5 * minElectionTimeoutOf(context));
 }
 
-/** One write in each tick. Each has a key of its own, because a later write to the key would hide its loss. */
+/** Each write has a key of its own, because a later write to the key would hide its loss. */
+function write(context: GeneratorContext): GeneratorStep {
+  const { world, newValue } = context;
+  const open = [...world.clients.values()].filter(({ outstanding }) => outstanding !== null);
+  if (open.length >= OPEN_WRITES_MAX) return null;
+  const value = newValue();
+  return `client ${freeClient(context)} writes k${value.slice(1)} = ${value} to leader`;
+}
+
 function writes(ticks: number): GeneratorStep {
-  const write: GeneratorStep = (context) => {
-    const { dice, world, newValue } = context;
-    const open = [...world.clients.values()].filter(({ outstanding }) => outstanding !== null);
-    if (open.length >= OPEN_WRITES_MAX) return null;
-    const value = newValue();
-    // After `settle`, a write is applied before any timer fires, however long a tick is.
-    return [
-      `client ${freeClient(context)} writes k${value.slice(1)} = ${value} to leader`,
-      dice.chance(30) && 'settle',
-    ];
-  };
   return Array<GeneratorStep>(ticks).fill([write, 'tick 1']);
 }
 
+/** With `settle`, no timer fires between the last job that ends and the one that waits, so the first is not flushed yet. */
 function writesAlone(context: GeneratorContext, leader: NodeId): Occasion {
-  const patience = 3 + Math.trunc(minElectionTimeoutOf(context) / 10);
-  return { victims: drawVictims(context, leader), patience };
+  const atOnce = context.dice.chance(75) && [write, 'settle'];
+  const patience = atOnce === false ? 4 : 2;
+  return { victims: drawVictims(context, leader), before: atOnce, during: atOnce, patience };
 }
 
 /** One follower, which is cheap since the cluster goes on, or the leader, or all nodes. */
@@ -169,9 +182,9 @@ function drawVictims(context: GeneratorContext, leader: NodeId): readonly NodeId
   const all = ids(liveNodes(context));
   const follower = context.dice.pick(all.filter((id) => id !== leader)) ?? leader;
   return context.dice.weighted([
-    [[follower], 5],
-    [[leader], 2],
-    [all, 2],
+    [[follower], 4],
+    [[leader], 1],
+    [all, 1],
   ]);
 }
 
