@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the formatters, linters and type checkers on the adapters, after build.sh. Name languages to
 # check only those: `adapters/lint.sh go rust`. `shell` is for the scripts of the whole repository.
-# ESLint and Prettier are part of `npm run lint`.
+# `servers` is for the adapters of large servers, and runs only by name. ESLint and Prettier are part of `npm run lint`.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
@@ -30,28 +30,42 @@ lint_go() {
   for version in 3.5.4 3.6.0; do
     go vet -C etcd -trimpath -modfile "$version.mod" -tags "v$version" .
   done
-  staticcheck_all
+  with_staticcheck {go,etcd,hashicorp,etcd/reports/*,hashicorp/reports,../tools/bench/peers/etcd}/go.mod etcd/{3.5.4,3.6.0}.mod
 }
 
+# The linters analyse all of a server's packages first, which takes minutes.
+lint_servers() {
+  local module modules
+  mapfile -t modules < <(find etcd-server jetstream -name '*.mod')
+  for module in {etcd-server,jetstream}; do
+    go run -C "$module" -trimpath whitewater/goroutines/simgo vet -trimpath .
+  done
+  with_staticcheck "${modules[@]}"
+}
+
+# with_staticcheck MODULE-FILE…. A file VERSION.mod stands for an older release, with the build tag vVERSION.
 # Staticcheck ignores the overlay of simgo, so it gets a GOROOT of simgo's edits and of links to all other files.
 # All modules use it, so that the standard library is analysed once.
-staticcheck_all() {
-  local release=v0.8.2 module version
+with_staticcheck() {
+  local release=v0.8.2 module folder version
   local tools=$PWD/../.whitewater/staticcheck-$release
   [[ -x $tools/bin/staticcheck ]] || GOBIN=$tools/bin go install -trimpath "honnef.co/go/tools/cmd/staticcheck@$release"
   rm -rf "$tools/root"
   go run -C go -trimpath ./goroutines/simgo edits "$tools/root"
   cp -RLsn "$(go env GOROOT)"/{src,pkg,lib,VERSION,go.env} "$tools/root"
+  cp -R go "$tools/root"
   local check=(GOROOT="$tools/root" GOFLAGS=-trimpath "$tools/bin/staticcheck")
-  for module in {go,etcd,hashicorp,etcd/reports/*,hashicorp/reports,../tools/bench/peers/etcd}/go.mod; do
-    env -C "${module%/go.mod}" "${check[@]}" -tags simgo ./...
-  done
-  # Staticcheck cannot take `-modfile`, so the older versions get a copy.
-  cp -R go etcd "$tools/root"
-  for version in 3.5.4 3.6.0; do
-    cp "etcd/$version.mod" "$tools/root/etcd/go.mod"
-    cp "etcd/$version.sum" "$tools/root/etcd/go.sum"
-    env -C "$tools/root/etcd" "${check[@]}" -tags "simgo,v$version" .
+  for module; do
+    folder=${module%/*} version=$(basename "$module" .mod)
+    if [[ $version == go ]]; then
+      env -C "$folder" "${check[@]}" -tags simgo ./...
+    else
+      # Staticcheck cannot take `-modfile`, so an older release gets a copy.
+      cp -R "$folder" "$tools/root"
+      cp "$module" "$tools/root/$folder/go.mod"
+      cp "$folder/$version.sum" "$tools/root/$folder/go.sum"
+      env -C "$tools/root/$folder" "${check[@]}" -tags "simgo,v$version" .
+    fi
   done
   rm -r "$tools/root"
 }
@@ -144,7 +158,7 @@ lint_javascript() {
 (($# > 0)) || set -- shell go rust java python javascript c
 for language; do
   if ! declare -F "lint_$language" >/dev/null; then
-    echo "there is no language $language; name shell, go, rust, java, python, javascript or c" >&2
+    echo "there is no language $language; name shell, go, rust, java, python, javascript, c or servers" >&2
     exit 2
   fi
   "lint_$language"
