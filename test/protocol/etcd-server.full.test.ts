@@ -5,6 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
+import { RandomRun } from '../../fuzz/index.ts';
 import { Adapter } from '../../sim/protocol/index.ts';
 import { outcomeOf } from '../checks/case.ts';
 
@@ -36,5 +37,21 @@ describe.skipIf(!['3.5.2', '3.7.5'].map(programOf).every(existsSync))('the etcd 
     const lines =
       'cluster of 3; isolate 2; elect 0; add 3; tick 10; heal; eventually 3 follows leader';
     expect(outcomeOn('3.7.5', lines.replaceAll('; ', '\n'))).toBe('passed');
+  });
+});
+
+describe.skipIf(!existsSync(programOf('3.5.2')))('default random runs on etcd 3.5.2', () => {
+  test.each([
+    ['4.42', 'store-differs'],
+    ['4.7', 'own-write-counted-early'],
+  ])('the run %s fails by %s', (seed, rule) => {
+    const raft = new Adapter(() => new AdapterProcess([programOf('3.5.2')], 60_000));
+    try {
+      const run = new RandomRun({ seed, profile: 'everything', overrides: {} }, { raft });
+      while (!run.advance(1000)) continue;
+      expect(outcomeOf(run.result())).toBe(rule);
+    } finally {
+      raft.end();
+    }
   });
 });
