@@ -63,6 +63,14 @@ export class Dice {
     throw new Error('a weighted draw needs a positive weight');
   }
 
+  /** All items, in a random order. */
+  shuffled<T>(items: readonly T[]): T[] {
+    return items
+      .map((item) => ({ item, rank: this.between(0, 1_000_000) }))
+      .sort((one, other) => one.rank - other.rank)
+      .map(({ item }) => item);
+  }
+
   /** A random subset with at least one item, in the order of the list. */
   some<T>(items: readonly T[]): T[] {
     return this.take(items, this.between(1, Math.max(1, items.length)));

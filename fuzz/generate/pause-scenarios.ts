@@ -39,9 +39,8 @@ function pausePointsFor(seed: string, index: number, { places = [] }: Implementa
   const perRound = Math.ceil(places.length / count);
   const dice = streamsOf(seed, 'pause scenario')('places').at(Math.floor(index / perRound));
   const first = (index % perRound) * count;
-  return places
-    .map(({ name }) => ({ name, rank: dice.between(0, 1_000_000) }))
-    .sort((one, other) => one.rank - other.rank)
+  return dice
+    .shuffled(places)
     .slice(first, first + count)
     .map(({ name }) => name);
 }

@@ -62,10 +62,7 @@ interface Occasion {
  */
 export function crashesInPauses(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
-  const untried = placesOf(world)
-    .map((name) => ({ name, rank: dice.between(0, 1_000_000) }))
-    .sort((one, other) => one.rank - other.rank)
-    .map(({ name }) => name);
+  const untried = dice.shuffled(placesOf(world));
   const begin: GeneratorStep = (later) =>
     nextTry({
       untried,
@@ -188,7 +185,7 @@ function drawVictims(context: GeneratorContext, leader: NodeId): readonly NodeId
   ]);
 }
 
-/** A snapshot, a follower that needs one, a change of the members, or a new leader. */
+/** A snapshot, a follower that needs one, a membership change, or a new leader. */
 function drawEvent(context: GeneratorContext, leader: NodeId): Occasion {
   const { dice, world } = context;
   const { can } = world.raft.about;
