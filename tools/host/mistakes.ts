@@ -17,7 +17,7 @@ import { problemOf } from './trials.ts';
 
 /** These leave the leader in office, as a rule. */
 const MILD_FAULTS = 'losses, duplicates, reorderings, replays, slow-disks';
-/** No snapshots on demand, which an operator cannot ask for, and no changes of the members. */
+/** No snapshots on demand, which an operator cannot ask for, and no membership changes. */
 const FAULTS = `${MILD_FAULTS}, delays, partitions, isolations, one-way-cuts, crashes, unsynced-crashes, torn-crashes, pauses, leader-crashes, step-downs, failing-syncs`;
 const CLIENTS = [61, 62, 63];
 const KEY = 'ledger';
