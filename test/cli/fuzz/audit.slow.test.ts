@@ -47,7 +47,16 @@ long.test(
     };
     const setup = localSetup(undefined, true);
     const done = await fuzzSession(hostIn(folder), { ...options, checkDeterminism: true }, setup);
-    expect(done.out).toMatchSnapshot();
+    // Which events differ depends on the number of all draws, so any new draw would change them.
+    const named =
+      /differ, first at tick \d+, \w+, event #\d+\n +first run +(tick .+)\n +second run +(tick .+)/g;
+    const events = [...done.out.matchAll(named)];
+    expect(events.length).toBeGreaterThan(0);
+    for (const [, first, second] of events) expect(first).not.toBe(second);
+    expect(done.out.match(/^! .*:network:1\.\d:.*bug=leak/gm)).toHaveLength(4);
+    expect(done.out).toContain(
+      '4 runs on the planted bug leak: 4 passed, 4 runs not deterministic',
+    );
     expect(done.status).toBe(3);
   },
 );
