@@ -78,7 +78,7 @@ function helloOf(shape: Shape) {
     version: '1',
     can: shape.showsMembers ? ['reported-configuration'] : [],
     options: [],
-    fixed: { noOp: true },
+    fixed: { noOp: true, ...(shape.checksQuorum && { checkQuorum: true }) },
     contract: { heartbeatsPerTimeout: 3, ...contract },
     model: { electionTimeoutTicksMin: 10, excludes: ['mixed-options'] },
     server: { reads, sessions, inMemory, firstIndex, ids, functions, rpcs: RPCS, ...declares },

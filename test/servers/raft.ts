@@ -21,6 +21,8 @@ export interface Design {
   /** A rejection of a vote leaves before the term that it has adopted is saved. */
   readonly rejectsBeforeSave?: true;
   readonly neverCompacts?: true;
+  /** A leader steps down after one and a half election timeouts without the replies of a quorum. */
+  readonly checksQuorum?: true;
   /** A follower that needs a snapshot also gets empty requests after index 0. */
   readonly sendsHeartbeatsPastSnapshots?: true;
   /** It drops a request that is longer than this, as web frameworks do. */
@@ -47,6 +49,7 @@ export type Bug =
   | 'keeps leading'
   | 'obeys old leaders'
   | 'waits for all'
+  | 'needs replies from all'
   | 'heeds removed nodes'
   | 'no no-op'
   | 'late snapshot response counts'
@@ -118,6 +121,7 @@ export class Raft {
   private deadline: number;
   private transferEnd = 0;
   private heardAt = 0;
+  private electedAt = 0;
   private servesFrom = 0;
   private isUnsaved = false;
   private isStuck = false;
@@ -167,6 +171,7 @@ export class Raft {
     this.now += 1;
     if (this.isUnsaved) this.save();
     if (this.role === 'leader') {
+      if (this.design.checksQuorum && !this.hearsQuorum()) return this.stepDown();
       if (this.now % 3 !== 0) return;
       if (this.has('rests when idle') && this.now > this.wroteAt + 60) return;
       if (this.design.logsHeartbeats) this.write({}, () => undefined);
@@ -306,6 +311,14 @@ export class Raft {
     return 2 * voters.filter((peer) => peer === this.id || agrees(peer)).length > voters.length;
   }
 
+  private hearsQuorum(): boolean {
+    const isHeard = (id: number) =>
+      id === this.id || this.now < Math.max(this.peer(id).sentAt, this.electedAt) + 15;
+    return this.has('needs replies from all')
+      ? this.votersAt(this.last).every(isHeard)
+      : this.hasQuorum(isHeard);
+  }
+
   /** A vote request of a non-member, while a leader is alive that the sender's log cannot have outlived. */
   private isDisruptive({ from, logTerm }: Rpc): boolean {
     const hasLeader = this.role === 'leader' || this.now < this.heardAt + 10;
@@ -353,7 +366,7 @@ export class Raft {
     const count = ({ ok, from }: Pick<Rpc, 'ok' | 'from'>) => {
       if (ok) votes.push(from);
       if (!this.hasQuorum((peer) => votes.includes(peer))) return;
-      [this.role, this.peers] = ['leader', {}];
+      [this.role, this.peers, this.electedAt] = ['leader', {}, this.now];
       if (this.design.waitsOutLease && this.term > 1)
         this.servesFrom = this.now + this.leaseTicks + 1;
       if (this.has('no no-op')) this.broadcast();

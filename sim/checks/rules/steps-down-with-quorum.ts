@@ -34,6 +34,10 @@ export const stepsDownWithQuorum = rule({
       when: 'the test changed the leader’s options or its timer, which may shorten its quorum check',
       still: 'no quorum has answered the leader since',
     },
+    'unread-response': {
+      when: 'responses have reached a server, but stay on a TCP connection that is held up or dead',
+      still: 'the responses that it can read are no quorum',
+    },
     'earlier-transfer': {
       when: 'the leader has sent a TimeoutNow, and may step down for it at any later time',
       still: 'a TimeoutNow of an earlier term is no reason',
@@ -68,8 +72,10 @@ export const stepsDownWithQuorum = rule({
       // `steps-down-early` judges a leader that has just begun its removal.
       if (isNew && !node.configuration.voters.includes(id)) return;
       if (contacts.hasHandedOver) return check.exempt('earlier-transfer');
-      if (!hasMajority(node.configuration, hasAnswered))
+      if (!hasMajority(node.configuration, hasAnswered)) {
+        if (voidedBy.includes('unread-response')) return check.exempt('unread-response');
         return check.exempt(voidedBy.includes('new-options') ? 'new-options' : 'ordered-campaign');
+      }
       const { leaderships } = world.checks;
       if (isOutdated && leaderships.isOutdated(host)) return check.exempt('later-term');
       if (isNew && !hasQuorumInRecentConfigurations(world, node, hasAnswered))

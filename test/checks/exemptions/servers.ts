@@ -24,7 +24,25 @@ const LARGE_SNAPSHOTS = { snapshotBytes: 200_000, sendsHeartbeatsPastSnapshots: 
 const RETURNS_OVER_THIN_LINK =
   'cluster of 3; elect 0; set network.bandwidth to 200; keep 2 clients busy; crash 2; tick 60; restart 2; tick 700; no convergence';
 
+const heldUpResponses = (...ids: number[]) =>
+  `fail on convention; cluster of 3; no convergence; elect 0; tick 5; ${ids.map((id) => `delay next append-response from ${id} by 150`).join('; ')}; tick 25`;
+
 export const SERVERS = {
+  'steps-down-with-quorum/unread-response': {
+    legal: {
+      lines: heldUpResponses(1, 2),
+      library: viewedServer({ hasStreams: true, checksQuorum: true }),
+    },
+    bug: {
+      lines: heldUpResponses(1),
+      library: viewedServer({
+        hasStreams: true,
+        checksQuorum: true,
+        bug: 'needs replies from all',
+      }),
+      mistake: 'steps down although it has read the responses of a quorum',
+    },
+  },
   'behind-under-load/oversized-snapshot': {
     legal: { lines: RETURNS_OVER_THIN_LINK, library: viewedServer(LARGE_SNAPSHOTS) },
     bug: {

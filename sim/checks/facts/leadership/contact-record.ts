@@ -42,10 +42,13 @@ export function noContact() {
     /** The leader's own clock when the node last answered it; -1 for never. */
     answeredAt: -1,
     /**
-     * The value of `answeredAt` before an `TestInterference` reset it, and which interference that
-     * was.
+     * The last answer that does not count, and why: a `TestInterference` has reset `answeredAt`, or
+     * the answer has stayed on its TCP connection.
      */
-    voidedAnswer: null as { readonly at: number; readonly by: TestInterference } | null,
+    voidedAnswer: null as {
+      readonly at: number;
+      readonly by: TestInterference | 'unread-response';
+    } | null,
     /**
      * The leader's unanswered requests to the node, with its own clock at each. Tracked only for
      * libraries with `rpcTimeout`.

@@ -136,8 +136,10 @@ export class Contacts extends FactTracker {
   answered(host: HostView, node: NodeView, by: NodeId, term: Term, response?: PeerResponse): void {
     // A leader that learns of a later term may step down without entering it.
     if (term > this.term && host.id === this.leader) this.isOutdated = true;
-    if (term !== this.term || host.id !== this.leader || this.isUnread(node)) return;
-    if (this.hasRpcs) this.noteResponse(host, this.contacts[by], response);
+    if (term !== this.term || host.id !== this.leader) return;
+    if (this.isUnread(node))
+      this.contacts[by].voidedAnswer = { at: host.clock.ownTicks, by: 'unread-response' };
+    else if (this.hasRpcs) this.noteResponse(host, this.contacts[by], response);
     else if (!isBlockedByWrite(this.world, host))
       this.contacts[by].answeredAt = host.clock.ownTicks;
   }
