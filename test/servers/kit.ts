@@ -154,7 +154,9 @@ class Node {
       applied: this.own(commit),
       snapshotIndex: this.own(snapshot.index),
       snapshotTerm: snapshot.term,
-      members: this.shape.showsMembers && this.raft!.votersAt(index).map(address),
+      members:
+        this.shape.showsMembers &&
+        (this.raft!.sentVoters ?? this.raft!.votersAt(index)).map(address),
       kept: 0,
       ...(this.shape.hasSentinel ? sentinel : { log: items }),
       store: this.shape.hidesStore ? undefined : machine.values,

@@ -21,6 +21,8 @@ export interface Design {
   /** A rejection of a vote leaves before the term that it has adopted is saved. */
   readonly rejectsBeforeSave?: true;
   readonly neverCompacts?: true;
+  /** A snapshot travels with the leader's newest voters, which the follower's view then shows. */
+  readonly sendsNewestVoters?: true;
   /** A leader steps down after one and a half election timeouts without the replies of a quorum. */
   readonly checksQuorum?: true;
   /** A follower that needs a snapshot also gets empty requests after index 0. */
@@ -95,6 +97,8 @@ export interface Rpc {
   commit?: number;
   entries?: Entry[];
   snapshot?: Snapshot;
+  /** With a snapshot: the newest voters in the leader's log. */
+  voters?: number[];
   ok?: boolean;
 }
 
@@ -117,6 +121,8 @@ export class Raft {
   snapshot: Snapshot;
   machine: Machine;
   commit: number;
+  /** The voters that came with the last snapshot. */
+  sentVoters: number[] | undefined;
   private now = 0;
   private deadline: number;
   private transferEnd = 0;
@@ -407,6 +413,7 @@ export class Raft {
       entries,
       commit: this.commit,
       ...(isCompacted && { snapshot }),
+      ...(isCompacted && this.design.sendsNewestVoters && { voters: this.votersAt(this.last) }),
     };
     this.ask(to, isCompacted ? 'snapshot' : 'append', request, (reply) => {
       [peer.round, peer.sentAt] = [Math.max(peer.round, round), Math.max(peer.sentAt, now)];
@@ -437,7 +444,7 @@ export class Raft {
       this.stepDown();
   }
 
-  private follow({ index, logTerm, entries = [], commit = 0, snapshot }: Rpc): boolean {
+  private follow({ index, logTerm, entries = [], commit = 0, snapshot, voters }: Rpc): boolean {
     if (this.role === 'candidate') this.role = 'follower';
     if (this.has('vote erased')) this.vote = null;
     [this.heardAt, this.deadline] = [this.now, this.now + this.io.timeout()];
@@ -447,6 +454,7 @@ export class Raft {
     if (snapshot !== undefined && index > this.commit) {
       if (!this.has('snapshot not loaded')) this.machine = structuredClone(snapshot);
       this.commit = index;
+      this.sentVoters = voters;
       this.keep(snapshot, holds(index, logTerm));
     }
     if (!holds(index, logTerm)) return false;

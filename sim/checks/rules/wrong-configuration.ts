@@ -3,7 +3,7 @@ import type { ConfigurationStep } from '../../common/library.ts';
 import { haveSameMembers, isJoint, isMember } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
-import { rule } from '../rule.ts';
+import { type Check, rule } from '../rule.ts';
 
 const STEP_TEXTS: Readonly<Record<ConfigurationStep, string>> = {
   start: 'after its first start',
@@ -29,6 +29,15 @@ export const wrongConfiguration = rule({
       when: 'a node that joins has no configuration in its log, and may have received that of the founders as an entry before the first',
       still: 'it uses exactly that configuration, and with an empty log it is no member of that',
     },
+    // A leader with a durable state machine can send one that is ahead of the snapshot's index:
+    //
+    // 1. n0 applies the removal of n2 at index 8. A power cut then takes its stored commit index back to 7.
+    // 2. n0 restarts with the configuration {0 1} from its state machine, and leads.
+    // 3. It sends n1 that state machine as the snapshot up to index 7, so n1 uses {0 1} too.
+    'later-in-snapshot': {
+      when: 'a configuration takes effect when it is applied, and an installed snapshot has one from beyond its index',
+      still: 'that configuration is committed',
+    },
   },
   on: {
     configurationReported(check, { id, name }, node, { reported, after }) {
@@ -39,6 +48,8 @@ export const wrongConfiguration = rule({
       const isPremature = node.log.lastIndex === 0 && isMember(reported, id);
       if (isOfFounders === true && !isPremature) return check.exempt('founders-entry');
       const isApplied = check.world.raft.about.membersCountOn === 'apply';
+      if (isApplied && after === 'installed-snapshot' && isCommittedLater(check, node, reported))
+        return check.exempt('later-in-snapshot');
       const uses = `${name} uses the ${describe(reported)} ${STEP_TEXTS[after]}`;
       const due = describe(node.configuration);
       check.fail(id, {
@@ -52,6 +63,17 @@ export const wrongConfiguration = rule({
     },
   },
 });
+
+function isCommittedLater({ ledger }: Check, node: NodeView, reported: Configuration): boolean {
+  let known = ledger.configurationAt(ledger.committedIndex);
+  for (
+    ;
+    known !== undefined && known.index > node.log.baseIndex;
+    known = ledger.configurationAt(known.index - 1)
+  )
+    if (haveSameMembers(reported, known.configuration)) return true;
+  return false;
+}
 
 function describe(configuration: Configuration): string {
   return `${isJoint(configuration) ? 'joint ' : ''}configuration ${configurationText(configuration)}`;

@@ -1,5 +1,6 @@
 import { viewedServer } from '../../servers/kit.ts';
 import { deposedWith, server, stepsDownAt } from '../servers.ts';
+import { TRY } from './members/parts.ts';
 import type { SomeCases } from './trial.ts';
 
 const lines = `${deposedWith(0)}; disk 0 slow 3; tick 20`;
@@ -27,7 +28,25 @@ const RETURNS_OVER_THIN_LINK =
 const heldUpResponses = (...ids: number[]) =>
   `fail on convention; cluster of 3; no convergence; elect 0; tick 5; ${ids.map((id) => `delay next append-response from ${id} by 150`).join('; ')}; tick 25`;
 
+const sendsNewestVoters = viewedServer({
+  sendsNewestVoters: true,
+  showsMembers: 'of the log',
+  contract: { configuration: 'apply' },
+  declares: { functions: ['change', 'snapshot'] },
+});
+/** n2 gets the snapshot, and none of the entries after it. */
+const snapshotBefore = (change: string) =>
+  `cluster of 5; no convergence; elect 0; crash 2; client a b; tick 5; snapshot 0; ${change}; drop all append-request to 2; restart 2; tick 9`;
+
 export const SERVERS = {
+  'wrong-configuration/later-in-snapshot': {
+    legal: { lines: snapshotBefore('remove 4; tick 9'), library: sendsNewestVoters },
+    bug: {
+      lines: snapshotBefore(`crash 1 3 4; ${TRY} remove 4; tick 2`),
+      library: sendsNewestVoters,
+      mistake: 'sends a configuration that is not committed with its snapshot',
+    },
+  },
   'steps-down-with-quorum/unread-response': {
     legal: {
       lines: heldUpResponses(1, 2),
