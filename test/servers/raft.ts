@@ -21,6 +21,8 @@ export interface Design {
   /** A rejection of a vote leaves before the term that it has adopted is saved. */
   readonly rejectsBeforeSave?: true;
   readonly neverCompacts?: true;
+  /** It appends one waiting write in five ticks. While one has waited for 30 ticks, it sends nothing. */
+  readonly queuesWrites?: true;
   /** A snapshot travels with the leader's newest voters, which the follower's view then shows. */
   readonly sendsNewestVoters?: true;
   /** A leader steps down after one and a half election timeouts without the replies of a quorum. */
@@ -135,6 +137,7 @@ export class Raft {
   private wroteAt = 0;
   private peers: Record<number, { next: number; match: number; round: number; sentAt: number }> =
     {};
+  private backlog: { since: number; append: () => void }[] = [];
   private round = 0;
   private waiting: { isDue: () => boolean; done: Done }[] = [];
   private readonly id: number;
@@ -176,6 +179,7 @@ export class Raft {
   tick(): void {
     this.now += 1;
     if (this.isUnsaved) this.save();
+    if (this.now % 5 === 0) this.backlog.shift()?.append();
     if (this.role === 'leader') {
       if (this.design.checksQuorum && !this.hearsQuorum()) return this.stepDown();
       if (this.now % 3 !== 0) return;
@@ -201,6 +205,11 @@ export class Raft {
   }
 
   write(command: Omit<Entry, 'term'>, done: Done): void {
+    if (!this.design.queuesWrites || command.key === undefined) return this.append(command, done);
+    this.backlog.push({ since: this.now, append: () => this.append(command, done) });
+  }
+
+  private append(command: Omit<Entry, 'term'>, done: Done): void {
     if (this.role !== 'leader') return done('not the leader');
     if (this.now < this.transferEnd) return done('a transfer is under way');
     const { answersAfter = 0, givesUpAfter = Infinity, valueLengthMax = Infinity } = this.design;
@@ -394,6 +403,7 @@ export class Raft {
   }
 
   private broadcast(): void {
+    if (this.backlog.some(({ since }) => this.now > since + 30)) return;
     for (const peer of this.votersAt(this.last)) if (peer !== this.id) this.replicate(peer);
     this.advance();
   }

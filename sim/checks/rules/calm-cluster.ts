@@ -111,9 +111,18 @@ export const idleLeaderDeposed = rule({
       when: 'a running node that is no member has a later term than the leader had',
       still: 'no member deposes the leader while such nodes stay in their terms',
     },
+    backlog: {
+      when: 'a server still appends the commands of earlier requests, and each of those writes stops its whole node',
+      still: 'it keeps leading once an election timeout has passed without a new command',
+    },
   },
   on: {
-    deposedWhileIdle(check, { id, name, core, diagnostics }, { reign, quietSince, count }) {
+    deposedWhileIdle(
+      check,
+      { id, name, core, diagnostics },
+      { reign, quietSince, count, hasBacklog },
+    ) {
+      if (hasBacklog && check.world.raft.about.server !== undefined) return check.exempt('backlog');
       const { nodes } = check.world;
       const { term, configuration, since } = reign;
       const ahead = nodes.filter((host) => (host.core?.currentTerm ?? 0) > term);

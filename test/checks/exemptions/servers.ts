@@ -38,7 +38,18 @@ const sendsNewestVoters = viewedServer({
 const snapshotBefore = (change: string) =>
   `cluster of 5; no convergence; elect 0; crash 2; client a b; tick 5; snapshot 0; ${change}; drop all append-request to 2; restart 2; tick 9`;
 
+const queuedWrites = (count: number) =>
+  `cluster of 3; no convergence; set client.timeout to 500; set client.retry to 500; elect 0; tick 50; ${Array.from({ length: count }, (_, at) => `${TRY} client ${at + 1} writes x = ${at} to 0 without redirects`).join('; ')}; tick 110`;
+
 export const SERVERS = {
+  'idle-leader-deposed/backlog': {
+    legal: { lines: queuedWrites(14), library: viewedServer({ queuesWrites: true }) },
+    bug: {
+      lines: queuedWrites(4),
+      library: viewedServer({ queuesWrites: true, bug: 'rests when idle' }),
+      mistake: 'sends no heartbeats some time after its backlog has ended',
+    },
+  },
   'wrong-configuration/later-in-snapshot': {
     legal: { lines: snapshotBefore('remove 4; tick 9'), library: sendsNewestVoters },
     bug: {

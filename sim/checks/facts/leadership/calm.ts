@@ -30,6 +30,8 @@ export interface IdleDeposition {
   readonly quietSince: number;
   /** How many reigns have ended so since then, including this one. */
   readonly count: number;
+  /** Whether the leader has still appended commands, which must come from earlier requests. */
+  readonly hasBacklog: boolean;
 }
 
 /**
@@ -63,6 +65,9 @@ export class CalmTracker extends FactTracker {
   /** Whether `quietSince` accounts for the messages that were in flight when the faults ended. */
   private hasSeenFlight = false;
   private requestAt = -1;
+  /** The last index of a leader's log, and the last tick in which that was a new command. */
+  private lastIndex = 0;
+  private commandAt = -1;
   private shortReigns = 0;
   private readonly isOn = isReported(this.world.raft.about, 'status');
 
@@ -107,7 +112,7 @@ export class CalmTracker extends FactTracker {
     if (reign === undefined) return;
     if (!this.areMembersFaultless(reign)) return this.disturb();
     this.reign = reign;
-    if (this.lasts(reign)) return;
+    if (this.lasts(reign)) return this.noteLog(reign);
     this.reign = undefined;
     this.noteEnd(reign);
   }
@@ -119,6 +124,15 @@ export class CalmTracker extends FactTracker {
       core.currentTerm === term &&
       core.configuration === configuration
     );
+  }
+
+  private noteLog({ leader, since }: Reign): void {
+    const { nodes, now } = this.world;
+    const log = nodes[leader].core?.log;
+    if (log === undefined) return;
+    const hasGrown = now > since && log.lastIndex > Math.max(this.lastIndex, log.baseIndex);
+    if (hasGrown && log.entryAt(log.lastIndex)?.kind === 'command') this.commandAt = now;
+    this.lastIndex = log.lastIndex;
   }
 
   private isSettled({ leader, since }: Reign): boolean {
@@ -141,7 +155,9 @@ export class CalmTracker extends FactTracker {
     const isIdle = this.requestAt < Math.max(reign.since, world.now - this.longestTimeout);
     this.shortReigns = isIdle && reign.since > quietSince ? this.shortReigns + 1 : 0;
     if (!isIdle || (!this.isSettled(reign) && this.shortReigns < SHORT_REIGNS_MAX)) return;
-    this.rules.deposedWhileIdle(host, { reign, quietSince, count: Math.max(1, this.shortReigns) });
+    const hasBacklog = this.commandAt > Math.max(reign.since, world.now - this.longestTimeout);
+    const count = Math.max(1, this.shortReigns);
+    this.rules.deposedWhileIdle(host, { reign, quietSince, count, hasBacklog });
   }
 
   private findReign(): Reign | undefined {
