@@ -26,6 +26,7 @@ const operatorTimeout = 5 * electionTimeout
 var (
 	errNotRunning = errors.New("the server does not run: it has not joined its cluster yet, or has left it")
 	errNoVersion  = errors.New("the cluster has not agreed on its version yet")
+	errLastVoter  = errors.New("the last voter cannot be removed")
 )
 
 // call makes one request. It waits while etcd reads none, which lasts until etcd has published its name through the log.
@@ -65,6 +66,8 @@ func (n *node) change(c sockets.Change) error {
 	ctx, cancel := context.WithTimeout(context.Background(), operatorTimeout)
 	defer cancel()
 	switch {
+	case len(c.Voters) == 0: // StrictReconfigCheck would refuse this, and Raft panics at it.
+		return errLastVoter
 	case !c.Adds:
 		return n.call(ctx, "Cluster/MemberRemove", &pb.MemberRemoveRequest{ID: memberID(c.ID)}, &pb.MemberRemoveResponse{})
 	case n.server == nil:
