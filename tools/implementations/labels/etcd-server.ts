@@ -1,6 +1,11 @@
 import type { Labels } from './label.ts';
 
 export const ETCD_SERVER: Labels = {
+  'A restart brings back overwritten entries, and a committed write is lost': {
+    found: 'fuzz',
+    status: 'reported',
+    report: 'overwritten-entries-return',
+  },
   'A removed leader serves stale reads if one voter is left': {
     found: 'fuzz',
     status: 'unreported',
