@@ -69,11 +69,16 @@ export function mergeKnownBugs(world: World, copy: World): void {
   }
 }
 
+const IN_A_COPY = 'in a recovery check, ';
+
 /** Records in `world` the known bugs, warnings and waivers that came up in `copy`. */
 export function mergeNonFatalFindings(world: World, copy: World): void {
   mergeKnownBugs(world, copy);
-  for (const warning of copy.notes.warnings)
-    world.notes.addWarning({ ...warning, message: `in a recovery check, ${warning.message}` });
+  for (const warning of copy.notes.warnings) {
+    // A copy can have copies of its own.
+    const lead = warning.message.startsWith(IN_A_COPY) ? '' : IN_A_COPY;
+    world.notes.addWarning({ ...warning, message: `${lead}${warning.message}` });
+  }
   mergeExemptionsAndWaivers(world, copy);
 }
 
