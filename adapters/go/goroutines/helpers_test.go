@@ -18,7 +18,7 @@ func TestMain(m *testing.M) {
 	if limit, err := time.ParseDuration(os.Getenv("CALL_TIME_MAX")); err == nil {
 		CallTimeMax = limit
 	}
-	takeOverRuntime()
+	TakeOverRuntime(endStuckNodes)
 	if program := programs[os.Getenv("PROGRAM")]; program != nil {
 		program()
 		return

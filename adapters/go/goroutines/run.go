@@ -35,7 +35,7 @@ type Start func(host *Host, call *protocol.Call) (Library, error)
 
 // Run answers calls until standard input ends.
 func Run(about protocol.About, start Start) {
-	takeOverRuntime()
+	TakeOverRuntime(endStuckNodes)
 	input, output := protocol.Pipes()
 	serve(input, output, about, start)
 }
@@ -65,7 +65,8 @@ var sim struct {
 	heap       func() uint64
 }
 
-func takeOverRuntime() {
+// TakeOverRuntime is for a kit that makes its own nodes. onStuck gets the stack of a call that passes a limit, and must not return.
+func TakeOverRuntime(onStuck func(stack string, isTooBig bool)) {
 	if sim.start == nil {
 		exit("This adapter was built with Go's usual runtime. Build it with `go run whitewater/goroutines/simgo build`.")
 	}
@@ -75,7 +76,7 @@ func takeOverRuntime() {
 	sim.start(int64(CallTimeMax), callBytesMax)
 	cryptorand.Reader = seeded{}
 	if os.Getenv("WHITEWATER_DEBUGGER") == "" {
-		go watch()
+		go watch(onStuck)
 	}
 }
 

@@ -95,7 +95,7 @@ func isOfKit(frame runtime.Frame) bool {
 	return slices.Contains(kitFolders, below) && !strings.HasSuffix(frame.File, "_test.go")
 }
 
-var kitFolders = []string{"/protocol", "/blocking", "/goroutines", "/folder", "/sockets"}
+var kitFolders = []string{"/protocol", "/blocking", "/goroutines", "/folder", "/sockets", "/onraft"}
 
 func findAdapterFiles(about *About) {
 	if frames := userFrames(); len(frames) > 0 {

@@ -15,5 +15,6 @@ func removeScratch()               {}
 func (system) UseAsStore(*os.File) {}
 
 func pathOfDescriptor(int) string { return "" }
+func scratchFolder() string       { return os.TempDir() }
 
 func (*node) mentionRealFile(string, string) {}

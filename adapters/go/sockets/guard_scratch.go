@@ -41,6 +41,8 @@ func enterScratch() {
 	}
 }
 
+func scratchFolder() string { return scratch }
+
 func removeScratch() {
 	_ = os.RemoveAll(scratch)
 	folder.RemoveOrphans(path.Dir(scratch))

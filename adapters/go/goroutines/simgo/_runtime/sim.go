@@ -42,6 +42,8 @@ type simState struct {
 	// See SimClock. Without that call, tick is nil.
 	ticksBefore, skew int64
 	tick              *int64
+	// See SimWatchSources.
+	noteSource func(source string)
 }
 
 // SimStart takes over the scheduler. A call may take so many nanoseconds, and allocate so many bytes.
@@ -69,6 +71,7 @@ func SimClock(ticks int64, tick *int64, skew int64) {
 
 // simNow is what time.Now shows.
 func simNow(b *synctestBubble) int64 {
+	simUse("clock")
 	if b.sim.tick == nil {
 		return b.now + b.sim.ahead
 	}
@@ -174,6 +177,7 @@ func simChoice(b *synctestBubble) uint32 {
 //go:linkname simRand
 func simRand() uint64 {
 	if b := getg().bubble; b != nil {
+		simUse("random")
 		return simNext(&b.sim.user)
 	}
 	if SimEarlyRandom != nil {
@@ -191,6 +195,7 @@ func SimEntropy(bytes []byte) bool {
 	if b == nil && SimEarlyRandom == nil {
 		return false
 	}
+	simUse("random")
 	for i := range bytes {
 		if b == nil {
 			bytes[i] = byte(SimEarlyRandom())
