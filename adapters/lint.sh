@@ -15,7 +15,7 @@ from_conda_forge() {
 
 lint_go() {
   local unformatted
-  unformatted=$(gofmt -l . ../tools)
+  unformatted=$(gofmt -l . ../tools ../examples ../fixtures/go-machines)
   if [[ -n $unformatted ]]; then
     printf 'not formatted; in adapters/, type: gofmt -w %s\n' "${unformatted//$'\n'/ }" >&2
     return 1
@@ -23,6 +23,14 @@ lint_go() {
   go vet -C go -trimpath ./...
   go run -C go -trimpath ./goroutines/simgo vet -trimpath ./goroutines/... ./sockets ./server ./folder ./course/...
   go vet -C hashicorp -trimpath ./...
+  # As in a user's project, these get the kit through a workspace.
+  local users=(go/onraft ../examples/go-application ../fixtures/go-machines) workspace=$PWD/../.whitewater/go.work
+  mkdir -p "${workspace%/*}"
+  rm -f "$workspace"
+  GOWORK=$workspace go work init "$PWD/go" "${users[@]/#/$PWD/}"
+  for module in "${users[@]}"; do
+    GOWORK=$workspace go run -C "$module" -trimpath whitewater/goroutines/simgo vet -trimpath ./...
+  done
   go vet -C etcd -trimpath ./...
   for module in {etcd/reports/*,hashicorp/reports}/go.mod; do
     go vet -C "${module%/go.mod}" -trimpath ./...
@@ -31,6 +39,7 @@ lint_go() {
     go vet -C etcd -trimpath -modfile "$version.mod" -tags "v$version" .
   done
   with_staticcheck {go,etcd,hashicorp,etcd/reports/*,hashicorp/reports,../tools/bench/peers/etcd}/go.mod etcd/{3.5.4,3.6.0}.mod
+  GOWORK=$workspace with_staticcheck "${users[@]/%//go.mod}"
 }
 
 # The linters analyse all of a server's packages first, which takes minutes.
