@@ -41,6 +41,8 @@ export interface Project {
   /** It has either the command of an adapter, or the path of the module of a service. */
   readonly adapter?: string | undefined;
   readonly service?: string | undefined;
+  /** Whether the service is no module, but the program that the key `machine` names. */
+  readonly isProgram?: boolean;
   readonly known?: string | undefined;
   /** The absolute path of the folder in which the adapter starts. Default: the current one. */
   readonly folder?: string;

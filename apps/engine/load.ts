@@ -105,11 +105,8 @@ async function loadPlainEngine(
   folder: string,
   isStopped?: () => boolean,
 ): Promise<Engine> {
-  const { bug, failOn, stage, project } = tested;
-  const service =
-    project?.service === undefined
-      ? undefined
-      : await (await import('./service.ts')).loadService(project, project.service, folder);
+  const { bug, failOn, stage } = tested;
+  const service = await loadServiceOf(tested, folder);
   const dsl = await import('../../dsl/index.ts');
   const planted = bug === undefined ? undefined : await loadPlantedBuild(resolve(folder, bug));
   const { parseFile, renderDiagnostic, formatSource } = planted ?? dsl;
@@ -125,8 +122,22 @@ async function loadPlainEngine(
     ...(service && { service: service.name }),
     ...(bug !== undefined && { plantedBug: basename(resolve(folder, bug)) }),
     searchesCause: tested.cause !== false,
-    [Symbol.dispose]: () => raft?.end(),
+    [Symbol.dispose]() {
+      raft?.end();
+      service?.process?.dispose();
+    },
   };
+}
+
+async function loadServiceOf(tested: EngineOptions, folder: string) {
+  const { project } = tested;
+  if (project?.service === undefined) return undefined;
+  if (project.isProgram === true) {
+    const { loadMachineProgram } = await import('./machine-program.ts');
+    return loadMachineProgram(project, project.service, tested, folder);
+  }
+  const { loadService } = await import('./service.ts');
+  return { ...(await loadService(project, project.service, folder)), process: undefined };
 }
 
 async function openAdapterOf(

@@ -26,7 +26,8 @@ export function missingOwnCode(
 ): (Problem & { readonly why: readonly string[] }) | undefined {
   const { invariants = [] } = options;
   const factory = serviceOf(options);
-  const service = factory && needs.length > 0 ? new Service(factory) : undefined;
+  const service =
+    factory && needs.length > 0 ? (factory.program ?? new Service(factory)) : undefined;
   const names = invariants.map(({ name }) => name);
   const isMissing = ({ kind, text }: Need): boolean =>
     kind === 'service' ? service?.name !== text : kind === 'invariant' && !names.includes(text);

@@ -11,6 +11,7 @@ import {
 import {
   type EditionName,
   findingOfError,
+  foldText,
   type LoneCall,
   LoneNode,
   NEWEST_EDITION,
@@ -39,13 +40,16 @@ const STEPS_PER_RUN = 4_600;
 const FIRST_TRIALS = [10, 10, 10, 10, 20, 20, 20, 20, 40, 40, 40, 40];
 const TRIAL_STEPS = [20, 20, 50, 50, 50, 120, 120, 400];
 
-/** What has ended a trial, and the calls that led there. */
-interface LoneFailure {
-  readonly error: unknown;
+interface LoneTrial {
   readonly calls: readonly LoneCall[];
   readonly seed: string;
   /** Whether all calls are of one client, which has a session. */
   readonly hasSession: boolean;
+}
+
+/** What has ended a trial, and the calls that led there. */
+interface LoneFailure extends LoneTrial {
+  readonly error: unknown;
 }
 
 type Subject = RunOptions & { readonly service: StateMachineFactory; readonly workload: Workload };
@@ -55,15 +59,15 @@ export function hasLonePass(hasAdapter: boolean, edition: EditionName = NEWEST_E
   return TUNINGS[edition].triesServiceAlone && !hasAdapter;
 }
 
-/** The test that makes the calls of a failed trial. */
-export function loneFailureText(spec: RunSpec, { calls, seed, hasSession }: LoneFailure): string {
+/** The test that makes the calls of a trial. */
+export function loneTrialText(spec: RunSpec, { calls, seed, hasSession }: LoneTrial): string {
   const lines = [
     `edition ${spec.edition ?? NEWEST_EDITION}`,
     ...strictnessLines(recordedStrictness(spec, undefined)),
     'plan',
     `seed ${seedText(seed)}`,
     loneClusterLine(hasSession, calls),
-    ...loneCallLines(calls),
+    ...(calls.length === 0 ? ['no convergence', 'tick'] : loneCallLines(calls)),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -86,8 +90,9 @@ export class LonePass {
     const { service, workload, raft } = options;
     if (service === undefined || workload === undefined || spec.service === undefined)
       return undefined;
-    if (options.isClusterOnly === true || !hasLonePass(raft !== undefined, spec.edition))
-      return undefined;
+    const isWanted =
+      options.isClusterOnly !== true && hasLonePass(raft !== undefined, spec.edition);
+    if (!isWanted && service.program === undefined) return undefined;
     return new LonePass(spec, { ...options, service, workload });
   }
 
@@ -100,6 +105,21 @@ export class LonePass {
 
   get hasEnded(): boolean {
     return this.failure === undefined ? this.stepsLeft <= 0 : this.reduction === undefined;
+  }
+
+  /**
+   * What the run's test repeats, if it is no random run on a cluster. A machine in another program has a Raft of its
+   * own, so `Host` would say nothing about it. Unless a trial has failed, its test makes no call, and has a seed that
+   * follows from all answers, so that the run's hash does too.
+   */
+  get trial(): LoneTrial | undefined {
+    if (this.failure !== undefined || this.subject.service.program === undefined)
+      return this.failure;
+    const hash = this.answers.reduce(
+      (sum, one) => foldText(foldText(sum, one.command), one.value),
+      0,
+    );
+    return { calls: [], seed: `${this.seed}-${hash >>> 0}`, hasSession: false };
   }
 
   /** Makes one more trial, or one more step to shorten the one that has failed. */

@@ -22,7 +22,7 @@ import { drawProfile, profileLines } from '../generate/profile.ts';
 import { TUNINGS } from '../generate/tuning.ts';
 import { profileWithinFaultModel } from '../generate/within-model.ts';
 import { GeneratingRunner } from './generating-runner.ts';
-import { loneFailureText, LonePass } from './lone-pass.ts';
+import { LonePass, loneTrialText } from './lone-pass.ts';
 import { drawingSeedOf, type RunSpec, specText } from './spec.ts';
 import { withoutUnreportedFaults } from '../generate/unreported.ts';
 
@@ -92,7 +92,7 @@ export class RandomRun {
    * Everything that happened, as a scenario with the same hash. `comments` are written at the top.
    */
   planText(comments: readonly string[] = []): string {
-    if (this.alone?.failure !== undefined)
+    if (this.alone?.trial !== undefined)
       return recordingText(this.test, this.run.recording, { comments });
     const { profile, overrides } = this.spec;
     const { world } = this.run.scope;
@@ -113,16 +113,13 @@ export class RandomRun {
   private start(): TestRun {
     const { spec, options } = this;
     const runner = new GeneratingRunner(options).forSpec(spec, (fault) => this.faults.add(fault));
-    const failure = this.alone?.failure;
-    if (failure !== undefined) {
+    const { trial, failure } = this.alone ?? {};
+    if (trial !== undefined) {
       // A failure that the test does not repeat is still a failure.
-      const onLastStatement = (): never => {
-        throw failure.error;
+      const onLastStatement = (): void => {
+        if (failure !== undefined) throw failure.error;
       };
-      return runner.start(testOf(loneFailureText(spec, failure)), {
-        record: true,
-        onLastStatement,
-      });
+      return runner.start(testOf(loneTrialText(spec, trial)), { record: true, onLastStatement });
     }
     const about = implementationOf({
       ...options,

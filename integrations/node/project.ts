@@ -24,6 +24,13 @@ export function projectOfFile(
     needsKnown: false,
     howToAsk: ASK_FOR_BUILT_IN,
   });
+  if (project?.isProgram === true)
+    throw projectFileError(
+      project.line,
+      'nothing was tested: runFile does not start a "machine"',
+      'use the plugin in whitewater/vitest, which does',
+      `to test the built-in Raft, ${ASK_FOR_BUILT_IN}`,
+    );
   if (project?.service !== undefined) {
     if (hasService) return project;
     // An import is asynchronous.

@@ -1,6 +1,7 @@
 // The user's own checks of single commands: invariants, and coverage points that a fuzz session must reach.
 
 import type { Applied } from '../../core/client/index.ts';
+import type { Entry } from '../../core/index.ts';
 import { OwnCodeFailure } from './custom-state-machine.ts';
 import { atDefinitionOf } from './definitions.ts';
 import { changeLines } from './difference.ts';
@@ -17,6 +18,9 @@ import { firstDifference, type Observation } from './observation.ts';
 import { callOwn } from './own-calls.ts';
 import { placeOf } from './place.ts';
 
+/** For a machine in another program, which makes its own copies: the snapshot before a command, and its entry. */
+export const ORIGIN_OF_COMMAND = Symbol('origin');
+
 /** A command that was applied, with its result. */
 export interface AppliedCommand<Machine = unknown> extends Applied {
   readonly command: string;
@@ -26,6 +30,10 @@ export interface AppliedCommand<Machine = unknown> extends Applied {
   /** All commands before this one, in the order of the log. One that an earlier version has applied has its number. */
   readonly earlier: readonly (Applied & { readonly command: string; readonly version?: number })[];
 }
+
+export type CommandOfProgram = AppliedCommand & {
+  readonly [ORIGIN_OF_COMMAND]?: { readonly bytes: string; readonly entry: Entry };
+};
 
 type Costly = 'before' | 'after' | 'earlier';
 

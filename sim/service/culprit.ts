@@ -18,7 +18,7 @@ const COMMANDS_BACK_MAX = 64;
 export function culpritLines(service: Service, holds: () => boolean): string[] {
   const replica = service.lastCall?.replica;
   if (replica === undefined) return [];
-  for (const { parent, entry } of pathTo(replica.step).slice(-COMMANDS_BACK_MAX).reverse()) {
+  for (const { parent, entry } of pathTo(replica.step, COMMANDS_BACK_MAX).reverse()) {
     if (entry.kind !== 'command') break;
     const earlier = replayed(service, parent ?? service.root);
     if (!replica.showing(earlier, parent ?? service.root, holds)) continue;

@@ -1,6 +1,7 @@
 // A mistake without an exception has no stack, so its report says where the function is defined.
 
-import type { ServiceMistake } from './mistake.ts';
+import type { ServiceMistake, ServiceRule } from './mistake.ts';
+import type { ProgramAbout } from './program/wire.ts';
 import type { ServiceWorld } from './service-world.ts';
 
 /** Gives the file and the line of a function. Only a layer that can ask the engine has one. */
@@ -24,6 +25,7 @@ export function whyOfMistake(
   const { rule, facts = [], why = [] } = details;
   if (service === undefined || rule === undefined || rule === 'throws' || rule === 'hangs')
     return why;
+  if (service.program !== undefined) return [...why, ...placeLinesOf(service.program, rule)];
   const { lastCall, code } = service;
   const version = lastCall?.after.version ?? code.newest;
   const isOfSwitch = rule === 'wrong-conversion' || lastCall?.entry?.kind === 'no-op';
@@ -32,4 +34,27 @@ export function whyOfMistake(
   const name = isOfRestore ? 'restore' : called;
   const place = name && !isOfSwitch && locate(Reflect.get(service.sampleOf(version), name));
   return place ? [...why, `${name} is defined at ${place}`] : why;
+}
+
+/** The methods of a raft.FSM that a broken rule points to. Any other rule points to the one that applies. */
+const METHODS_BY_RULE: Partial<Record<ServiceRule, readonly string[]>> = {
+  'loses-state': ['Snapshot', 'Restore'],
+  'keeps-old-state': ['Restore'],
+  'snapshot-changes': ['Snapshot'],
+};
+const SHARED_STATE_ADVICE =
+  'if the state is in package variables, list them in PerNode; files belong in onraft.Folder()';
+
+function placeLinesOf({ places, isBatching }: ProgramAbout, rule: ServiceRule): string[] {
+  const methods = METHODS_BY_RULE[rule] ?? [isBatching ? 'ApplyBatch' : 'Apply'];
+  const lines = methods.flatMap((name) =>
+    places[name] ? `${name} is defined at ${places[name]}` : [],
+  );
+  if (rule === 'unequal-start') return [SHARED_STATE_ADVICE];
+  if (rule !== 'not-deterministic' && rule !== 'hidden-state') return lines;
+  return [
+    'a goroutine with a timer, or the order of a map, has the same effect',
+    SHARED_STATE_ADVICE,
+    ...lines,
+  ];
 }

@@ -14,6 +14,7 @@ import {
   observe,
   type Probe,
 } from './observation.ts';
+import { BINARY_SNAPSHOTS_DIFFER, isBinaryState, needsStateFunction } from './program/failures.ts';
 import { type Copies, eventsOf, type Life, pathTo, relived, type Step } from './step.ts';
 import { type WrongField, wrongField, wrongSnapshotField } from './wrong-field.ts';
 
@@ -155,8 +156,8 @@ const HIDDEN_CHANGE: Cause = {
 export function sourceLines({ sources }: Pick<Copies, 'sources'>): string[] {
   return Array.from(
     sources,
-    ([name, place]) =>
-      `it calls ${name}()${place === undefined ? '' : ` at ${place}`}, which gives each node another value`,
+    ([act, place]) =>
+      `it ${act}${place === undefined ? '' : ` at ${place}`}, which gives each node another value`,
   );
 }
 
@@ -185,6 +186,8 @@ function mistakeOf(
   wrong: Observation,
   own?: WrongField,
 ): ServiceMistake {
+  if (isBinaryState(right.text) && isSame(right, { ...wrong, text: right.text }))
+    return needsStateFunction(BINARY_SNAPSHOTS_DIFFER);
   const field = own ?? wrongSnapshotField(right.text, wrong.text);
   const lines = differenceLines(
     field?.differences ?? [],

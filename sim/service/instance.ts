@@ -14,6 +14,7 @@ import {
   thrownMistake,
 } from './mistake.ts';
 import { callOwn, type OwnCall } from './own-calls.ts';
+import { type LateSnapshot, ProgramMachine } from './program/machine.ts';
 import { type Code, versionIn } from './versions.ts';
 
 export type Position = Pick<Entry, 'index' | 'term'>;
@@ -22,6 +23,8 @@ export type Position = Pick<Entry, 'index' | 'term'>;
 export interface Origin {
   readonly entry: Position | null;
   readonly version: number;
+  /** See `Step`. */
+  readonly bytes?: string | undefined;
 }
 
 const METHODS = ['apply', 'read', 'snapshot', 'restore'] as const;
@@ -105,15 +108,37 @@ export class Instance {
     throw wrongResult('snapshot', call(), 'a string', text);
   }
 
-  restore(text: string, { entry, version }: Origin): void {
+  restore(text: string, { entry, version, bytes }: Origin): void {
     const { index, term } = entry ?? { index: 0, term: 0 };
     if (version !== this.version) this.become(version);
     const call = (): string => `restore(${shown(text)})`;
     const result = this.call<unknown>('restore', call, () =>
-      this.machine.restore(text, { index, term }),
+      this.machine.restore(bytes ?? text, { index, term }),
     );
     if (isThenable(result)) throw wrongResult('restore', call(), 'nothing', result);
     this.mustBeAt({ index, term }, 'restore');
+  }
+
+  /** Says that `bytes` will follow the next command, which saves a program a round trip. */
+  expectBytes(): void {
+    if (this.machine instanceof ProgramMachine) this.machine.expectBytes();
+  }
+
+  /** Undefined unless the machine lives in another program. */
+  bytes(): string | undefined {
+    const { machine } = this;
+    if (!(machine instanceof ProgramMachine)) return undefined;
+    return withLuck(this.luck, () => machine.bytes());
+  }
+
+  /** State that copies share would spoil all later runs in a program's process. */
+  endProcess(): void {
+    if (this.machine instanceof ProgramMachine) this.machine.endProcess();
+  }
+
+  /** Only for a machine in another program. */
+  persistAfter(entries: readonly Entry[]): LateSnapshot {
+    return withLuck(this.luck, () => (this.machine as ProgramMachine).persistAfter(entries));
   }
 
   private switchTo(version: number, entry: Entry): Applied {

@@ -62,7 +62,22 @@ export class Luck {
 
   /** Notes that the machine calls `source`, such as `Date.now`. */
   use(source: string): void {
-    if (!this.sources.has(source)) this.sources.set(source, placeOf(new Error(), 2)?.text);
+    const act = `calls ${source}()`;
+    if (!this.sources.has(act)) this.noteUse(act, placeOf(new Error(), 2)?.text);
+  }
+
+  /** `act` is a phrase such as `reads the clock`. */
+  noteUse(act: string, place: string | undefined): void {
+    if (!this.sources.has(act)) this.sources.set(act, place);
+  }
+
+  /**
+   * The slot at which a range over a map of Go begins. A map with two keys has another order only from slot 1 on,
+   * so chance alone would seldom show it.
+   */
+  firstSlot(): number {
+    if (this.era % PACE_COUNT === LEAPING) return 0;
+    return this.era % PACE_COUNT === CRAWLING || this.era === ORDINARY ? 1 : this.bits();
   }
 
   /** Milliseconds since 1970. */

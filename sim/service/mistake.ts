@@ -14,6 +14,8 @@ export type ServiceRule =
   | 'not-deterministic'
   | 'loses-state'
   | 'keeps-old-state'
+  | 'snapshot-changes'
+  | 'batch-differs'
   | 'hidden-state'
   | 'changes-state'
   | 'rejects-too-much'

@@ -23,6 +23,7 @@ import {
   commandLines,
   complaintOf,
   isReachedBy,
+  ORIGIN_OF_COMMAND,
 } from './command-checks.ts';
 import { plainStateOf } from './custom-state-machine.ts';
 import { checkConversion } from './conversion.ts';
@@ -39,8 +40,12 @@ import {
   SNAPSHOT_PROBE,
 } from './observation.ts';
 import { OldCode } from './old-code.ts';
+import { BINARY_SNAPSHOTS_DIFFER, isBinaryState, needsStateFunction } from './program/failures.ts';
+import { checkLateSnapshot } from './program/late-snapshot.ts';
+import { type Start, startOfProgram } from './program/start.ts';
+import type { ProgramAbout } from './program/wire.ts';
 import type { Replica } from './replica.ts';
-import { type Copies, relived, type Step } from './step.ts';
+import { type Copies, type Step } from './step.ts';
 import {
   Code,
   type Deploy,
@@ -61,6 +66,17 @@ export interface ServiceCall {
   readonly entry?: Entry | undefined;
 }
 
+const APPLICATION_GAP = {
+  kind: 'unchecked',
+  code: 'service/application',
+  text: 'the application around the state machine, such as its reads, its stores and its joins',
+} as const;
+const NO_STATE_GAP = {
+  kind: 'unchecked',
+  code: 'service/no-state',
+  text: 'fields that neither snapshots nor answers show, because onraft.Machine has no State',
+} as const;
+
 /** Copies of a world share the service. What it remembers depends only on the commands. */
 export class Service implements Copies {
   /** The state before the first command, and its snapshot. */
@@ -72,6 +88,8 @@ export class Service implements Copies {
   readonly needsWorkload: boolean;
   /** The name of the state machine's class, by which tests name the service. */
   readonly name: string;
+  /** Undefined unless the machine lives in another program. */
+  readonly program: ProgramAbout | undefined;
   /** By the name of each `sometimes`: whether a command has reached it. */
   readonly reached: Map<string, boolean>;
   /** All commands and queries so far, and the last call, for reports and for the shrinker. */
@@ -89,6 +107,7 @@ export class Service implements Copies {
   readonly sources = new Map<string, string | undefined>();
   /** How many copies the nodes have got. */
   replicas = 0;
+  private readonly mistakeAtStart: ServiceMistake | undefined;
   private readonly seed: string;
   private readonly checks: CommandChecks;
   private readonly made = new WeakSet<object>();
@@ -102,19 +121,22 @@ export class Service implements Copies {
     this.code = new Code({ ...checks, service: factory });
     this.checks = checks;
     this.reached = new Map(checks.sometimes?.map(({ name }) => [name, false]));
-    const instance = this.instanceOf(LEAPING);
-    this.name = classNameOf(instance.machine);
+    this.program = factory.program;
+    const { instance, text, bytes, mistake } = this.start();
+    this.mistakeAtStart = mistake;
+    this.name = this.program?.name ?? classNameOf(instance.machine);
     this.made.add(instance.machine);
-    this.emptyText = instance.snapshot();
+    this.emptyText = text;
     this.canReject = instance.machine.rejects !== undefined || checks.previous !== undefined;
     this.needsWorkload = plainStateOf(instance.machine) === undefined;
     this.isDurable = instance.machine.applied !== undefined;
     const seen = brief({ kind: 'snapshot', value: '', text: this.emptyText });
     const { newest: version } = this.code;
-    this.root = { id: '0', count: 0, switches: 0, version, parent: null, entry: null, seen };
+    const start = { id: '0', count: 0, switches: 0, parent: null, entry: null };
+    this.root = { ...start, version, seen, bytes };
     this.steps.set(this.root.id, this.root);
     this.reference = { instance, step: this.root };
-    this.create(LEAPING);
+    if (this.program === undefined) this.create(LEAPING);
     const deployed = deployedOf(checks);
     this.old = deployed && new OldCode(this, new Code(deployed), oldCodeMax(checks));
     this.checkEarlier('previous', this.code);
@@ -125,7 +147,9 @@ export class Service implements Copies {
   get gaps(): readonly Gap[] {
     const text = 'your invariants, after a damaged command changed the state';
     const spoiled = { kind: 'unchecked', code: 'invariants/damaged-command', text } as const;
-    return [...(this.isSpoiled ? [spoiled] : []), ...(this.old?.gaps ?? [])];
+    const { program } = this;
+    const ofProgram = program ? [APPLICATION_GAP, ...(program.hasState ? [] : [NO_STATE_GAP])] : [];
+    return [...(this.isSpoiled ? [spoiled] : []), ...ofProgram, ...(this.old?.gaps ?? [])];
   }
 
   /** The newest version that a node with this setting `oldCode` has. */
@@ -158,6 +182,8 @@ export class Service implements Copies {
     this.made.add(instance.machine);
     const text = instance.snapshot();
     if (text === this.emptyText) return instance;
+    instance.endProcess();
+    if (isBinaryState(text)) throw needsStateFunction(BINARY_SNAPSHOTS_DIFFER);
     throw new ServiceMistake(
       'new state machines do not start equal: they share state, or depend on something outside, such as a clock',
       {
@@ -184,6 +210,7 @@ export class Service implements Copies {
 
   /** The step after `parent`, whose snapshot is `text`. The reference computes it once. */
   next(parent: Step, text: string, entry: Entry): Step {
+    if (this.mistakeAtStart !== undefined) throw this.mistakeAtStart;
     const id = idAfter(parent, entry);
     const known = this.steps.get(id);
     if (known !== undefined) return known;
@@ -192,6 +219,7 @@ export class Service implements Copies {
     const { reference } = this;
     this.reference = null;
     const instance = reference?.step === parent ? reference.instance : replayed(this, parent);
+    instance.expectBytes();
     const first = probe.run(instance);
     const isSwitch = entry.kind !== 'command';
     const version = versionIn(entry) ?? parent.version;
@@ -211,6 +239,7 @@ export class Service implements Copies {
           ? undefined
           : resultOf(entry.command, first, isNewest ? undefined : version),
       isSpoiled,
+      bytes: instance.bytes(),
     };
     this.reference = { instance, step };
     const copy = this.restored(parent, text, eraOf(CRAWLING, step.count));
@@ -218,6 +247,7 @@ export class Service implements Copies {
     if (!isSame(seen, first))
       throw diagnose(this, { step: parent, text, probe, seen, first: step.seen });
     this.checkRestore(parent, text, step, first.text);
+    if (this.program !== undefined) checkLateSnapshot(this, step, this.program);
     this.isSpoiled ||= isSpoiled;
     // The user's own checks describe the newest version.
     if (isSwitch && !isSpoiled) checkConversion(this, parent, text, entry);
@@ -225,6 +255,13 @@ export class Service implements Copies {
       this.checkCommand({ ...parent, text }, entry, first, copy);
     this.steps.set(id, step);
     return step;
+  }
+
+  private start(): Start {
+    const create = (): Instance => this.instanceOf(LEAPING);
+    if (this.program !== undefined) return startOfProgram(this.program, create);
+    const instance = create();
+    return { instance, text: instance.snapshot() };
   }
 
   /** Errors: throws a `ServiceMistake` unless each version of a code makes new state machines of the right kind. */
@@ -276,12 +313,16 @@ export class Service implements Copies {
       instance.apply(entry);
       return instance;
     };
-    const argument = (): AppliedCommand =>
-      appliedCommand(resultOf(command, seen), {
+    const { bytes } = parent;
+    const ofProgram = bytes === undefined ? undefined : { [ORIGIN_OF_COMMAND]: { bytes, entry } };
+    const argument = (): AppliedCommand => {
+      const applied = appliedCommand(resultOf(command, seen), {
         before: () => before().machine,
         after: () => (unused.pop() ?? after()).machine,
         earlier: () => (earlier ??= resultsUpTo(parent)).slice(),
       });
+      return Object.assign(applied, ofProgram);
+    };
     for (const invariant of invariants) {
       const { name } = invariant;
       const complaint = complaintOf(
@@ -302,7 +343,11 @@ export class Service implements Copies {
   private checkRestore(parent: Step, parentText: string, step: Step, text: string): void {
     const before = { earlier: null, step: parent, restored: parentText };
     const life = { earlier: before, step, restored: text };
-    const seen = observe(SNAPSHOT_PROBE, relived(this, [before, life], eraOf(LEAPING, step.count)));
+    // `next` has just checked a new copy, and each such check costs a program a round trip.
+    const copy = this.instanceOf(eraOf(LEAPING, step.count));
+    copy.restore(parentText, parent);
+    copy.restore(text, step);
+    const seen = observe(SNAPSHOT_PROBE, copy);
     if (seen.text !== text) throw diagnose(this, { step, text, probe: SNAPSHOT_PROBE, seen, life });
   }
 }

@@ -22,6 +22,8 @@ export interface Step {
   readonly result?: (Applied & { readonly command: string }) | undefined;
   /** Whether a damaged command has changed the state on the way here, which ends those checks. */
   readonly isSpoiled?: boolean;
+  /** For a machine in another program: the reference's snapshot, which copies restore instead of the state's text. */
+  readonly bytes?: string | undefined;
 }
 
 /** What has changed one node's copy, the newest event first. Copies of a world share the list. */
@@ -37,16 +39,19 @@ export interface Life {
 export interface Copies {
   /** By each clock or source of randomness that a copy has used: the first place that did. */
   readonly sources: ReadonlyMap<string, string | undefined>;
+  /** An empty copy that nothing has checked. */
+  instanceOf(era: number): Instance;
   /** An empty copy. Its era decides its time and its random numbers; see luck.ts. */
   create(era: number): Instance;
   /** A new copy that has restored `text`, the snapshot of `step`. */
   restored(step: Step, text: string, era: number): Instance;
 }
 
-/** The commands that lead to a step, in order, each with the step after it. */
-export function pathTo(last: Step): (Step & { readonly entry: Entry })[] {
+/** The last commands that lead to a step, in order, each with the step after it. */
+export function pathTo(last: Step, most = Infinity): (Step & { readonly entry: Entry })[] {
   const path: (Step & { readonly entry: Entry })[] = [];
-  for (let step: Step | null = last; hasEntry(step); step = step.parent) path.push(step);
+  for (let step: Step | null = last; hasEntry(step) && path.length < most; step = step.parent)
+    path.push(step);
   return path.reverse();
 }
 

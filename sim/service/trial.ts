@@ -75,7 +75,8 @@ export class Trial {
       pause: this.pick([1, 4, 12, 40]),
       queryPercent: workload.query === undefined ? 0 : this.pick([5, 20, 40]),
       troublePercent: this.pick([0, 5, 25]),
-      damagePercent: this.pick([0, 40, 100]),
+      // The server of a raft.FSM builds each command, so its machine may panic at a bad one on purpose.
+      damagePercent: node.service.program === undefined ? this.pick([0, 40, 100]) : 0,
     };
   }
 

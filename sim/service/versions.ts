@@ -2,10 +2,14 @@
 
 import type { StateMachine } from '../../core/client/index.ts';
 import { type Entry, NO_REQUEST } from '../../core/index.ts';
+import type { ProgramAbout } from './program/wire.ts';
 import type { Workload } from './workload.ts';
 
 /** A function that returns a new, empty state machine, of the type that `Host` takes. */
-export type StateMachineFactory = () => StateMachine;
+export type StateMachineFactory = (() => StateMachine) & {
+  /** Present if the machines live in another program. */
+  readonly program?: ProgramAbout;
+};
 
 /** The version of a service that came before another one. */
 export interface PreviousService {

@@ -29,6 +29,10 @@ export interface DrawKey {
 const SKEW_PARTS = [0, 1, 2, 3, 4, 5, 6, 7];
 const FAVOURED_WEIGHT = 12;
 
+/** Marks a workload in another program. A draw costs a round trip there, so only a sample is made twice. */
+export const IN_PROGRAM = Symbol('in a program');
+const SAMPLE_OF_REPEATS = 7;
+
 export const WORKLOAD_HEADLINE = 'Error in the workload';
 /** A `.raft` file cannot hold these, and U+0001 also marks the built-in commands. */
 const UNWRITABLE = /[^\P{Cc}\t\n\r\x7f-\x9f]|\p{Cs}/u;
@@ -53,7 +57,8 @@ export function drawKnowing(
   key: DrawKey,
   known: ClientKnowledge,
 ): string {
-  const name = `workload.${kind}`;
+  const isInProgram = IN_PROGRAM in workload;
+  const name = isInProgram ? 'Command' : `workload.${kind}`;
   const at = (): string => atDefinitionOf(Reflect.get(workload, kind));
   const text = drawOnce(workload, kind, key, known);
   if (typeof text !== 'string')
@@ -64,15 +69,16 @@ export function drawKnowing(
     );
   if (UNWRITABLE.test(text)) {
     throw mistake(
-      `${name} returns a text that a scenario cannot hold${at()}: encode it, for example with JSON.stringify`,
+      `${name} returns a text that a scenario cannot hold${at()}: ${isInProgram ? 'return a struct, and give Encode' : 'encode it, for example with JSON.stringify'}`,
       'no control character except tabs and line ends, and no lone surrogate',
       `it returns ${shown(text)}`,
     );
   }
+  if (isInProgram && key.ordinal % SAMPLE_OF_REPEATS !== 0) return text;
   const again = drawOnce(workload, kind, key, known);
   if (again === text) return text;
   throw mistake(
-    `${name} is not deterministic${at()}: it must depend only on its arguments; for what a client remembers, read \`answers\` in the third one`,
+    `${name} is not deterministic${at()}: it must depend only on its arguments; for what a client remembers, ${isInProgram ? 'call client.Answers()' : 'read `answers` in the third one'}`,
     `${shown(text)} again, from the same arguments`,
     shownValue(again),
   );

@@ -160,7 +160,7 @@ export class AdapterProcess implements Connection {
   }
 
   callAll<C extends Call>(calls: readonly C[]): readonly AnswerTo<C['call']>[] {
-    for (const call of calls) this.queue(call);
+    for (const call of calls) this.queue(serializeCall(call));
     this.exchange();
     const { lines } = this;
     this.lines = [];
@@ -176,11 +176,18 @@ export class AdapterProcess implements Connection {
     return answers;
   }
 
+  /** Sends a line, and returns the answer as it is. That is for a program with another protocol. */
+  callWithLine(line: string): string {
+    this.queue(`${line}\n`);
+    this.exchange();
+    return this.lines.splice(0)[0];
+  }
+
   repeat(calls: readonly Call[], take?: Parameters<Connection['repeat']>[1]): void {
     const notes = this.processOptions.isDebugged === true ? debuggerReplayNotes(calls) : undefined;
     if (notes !== undefined) process.stderr.write(notes[0]);
     calls.forEach((call, at) => {
-      this.queue(call);
+      this.queue(serializeCall(call));
       this.replayed.push(take && ((line) => take(parseAnswerWithCache(line, call), at)));
     });
     if (notes === undefined) return;
@@ -208,8 +215,7 @@ export class AdapterProcess implements Connection {
     return /^\s*[^\s\0]/.test(this.buffer.toString('utf8', 0, this.filled));
   }
 
-  private queue(call: Call): void {
-    const line = serializeCall(call);
+  private queue(line: string): void {
     if (this.unsent.length + line.length > CALL_BATCH_CHARS_MAX) this.exchange();
     this.unsent += line;
     this.unanswered += 1;

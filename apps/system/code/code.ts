@@ -42,8 +42,11 @@ export function sourcePathsOf(project: Project, folder: string): string[] {
 }
 
 /** The module of the project's service, and the files that it imports. */
-export function serviceFilesOf({ service }: Project, folder: string): string[] {
-  return service === undefined ? [] : filesOfModule(service, folder);
+export function serviceFilesOf({ service, isProgram, sources }: Project, folder: string): string[] {
+  if (service === undefined) return [];
+  if (isProgram !== true) return filesOfModule(service, folder);
+  // As for an adapter, the sources stand for what is built from them.
+  return sources === undefined ? [service] : [];
 }
 
 export function librariesOfTestedRaft(

@@ -24,6 +24,7 @@ import { PROJECT_FILE_NAME } from '../files/users-work.ts';
 const EXAMPLE_VALUES_BY_KEY = {
   adapter: '"./my-adapter --flag"',
   service: '"./service.mjs"',
+  machine: '"./bin/machine"',
   build: '"make adapter"',
   sources: '["src/**/*.c", "Makefile"]',
   edition: `"${NEWEST_EDITION}"`,
@@ -92,7 +93,14 @@ export function readProjectFile(folder: string, needsKnown: boolean): Project {
     optional('adapter', parseStringEntry),
     optional('known', parseStringEntry),
   ];
-  const service = optional('service', parseStringEntry);
+  const machine = optional('machine', parseStringEntry);
+  if (machine !== undefined && found.has('service'))
+    throw projectFileError(
+      machine.line,
+      'a project has "machine" or "service"',
+      'delete one of them',
+    );
+  const service = machine ?? optional('service', parseStringEntry);
   const tested = adapter ?? service;
   if (tested === undefined) {
     const hint = `to test a service instead, ${exampleValueHint('service')}`;
@@ -101,7 +109,11 @@ export function readProjectFile(folder: string, needsKnown: boolean): Project {
   const ofRafts = (['adapter', 'stage'] as const).flatMap((key) => found.get(key) ?? []).at(0);
   if (service !== undefined && ofRafts !== undefined) {
     const message = `a service runs on the built-in Raft, so its project has no "${ofRafts.key}"`;
-    throw projectFileError(ofRafts.line, message, 'delete that key, or "service"');
+    throw projectFileError(
+      ofRafts.line,
+      message,
+      `delete that key, or "${machine ? 'machine' : 'service'}"`,
+    );
   }
   if (needsKnown && known !== undefined && !existsSync(resolve(folder, known.value))) {
     const hint = 'correct the name, or create the list: add --update-known to `suite` or `fuzz`';
@@ -110,6 +122,7 @@ export function readProjectFile(folder: string, needsKnown: boolean): Project {
   return {
     adapter: adapter?.value,
     ...(service && { service: service.value }),
+    ...(machine && { isProgram: true }),
     known: known?.value,
     line: tested.line,
     build: optional('build', parseStringEntry),
@@ -194,7 +207,8 @@ function parseStringEntry({ key, value, line }: ProjectFileEntry): {
   readonly line: number;
 } {
   if (isNonBlankString(value)) return { value, line };
-  const isUnset = key !== 'adapter' && key !== 'service' && (value === null || value === '');
+  const isUnset =
+    !['adapter', 'service', 'machine'].includes(key) && (value === null || value === '');
   const hint = isUnset ? `delete that key, or ${exampleValueHint(key)}` : exampleValueHint(key);
   throw projectFileError(line, `"${key}" must be one string that is not empty`, hint);
 }

@@ -108,6 +108,7 @@ export function readFuzzOptions(typed: RawFuzzOptions): FuzzOptions {
 /** Whether the session tests a service, and begins with its state machine alone. */
 function beginsAlone(typed: RawFuzzOptions): boolean {
   if (typed.project?.service === undefined || fuzzesExistingTests(typed)) return false;
+  if (typed.project.isProgram === true) return true;
   return hasLonePass(typed.adapter !== undefined, typed.edition ?? typed.projectEdition);
 }
 

@@ -4,6 +4,7 @@ import {
   hasNoSuccess,
   neverDoneNotes,
   outcomeRows,
+  type ServiceTally,
   unreachedIn,
 } from '../../../../../sim/index.ts';
 import {
@@ -60,11 +61,7 @@ export function serviceLines(
   const lines = [
     ...(rows.length > 0 ? renderTable(columns, rows, style) : []),
     ...points,
-    ...(service.alone === undefined
-      ? []
-      : [
-          `the state machine alone got ${grouped(service.alone.commands)} of these commands, and ${counted(service.alone.damaged, 'damaged one')}`,
-        ]),
+    ...(service.alone === undefined || rows.length === 0 ? [] : [aloneLine(service.alone)]),
     ...(service.deploy === undefined
       ? []
       : [
@@ -73,6 +70,11 @@ export function serviceLines(
     ...serviceHints(totals, missed).map((hint) => style.remark(`hint: ${printable(hint)}`)),
   ];
   return lines.length > 0 ? [...lines, ''] : [];
+}
+
+function aloneLine({ commands, damaged }: NonNullable<ServiceTally['alone']>): string {
+  const besides = damaged === 0 ? '' : `, and ${counted(damaged, 'damaged one')}`;
+  return `the state machine alone got ${grouped(commands)} of these commands${besides}`;
 }
 
 export function serviceHints({ service, failed }: FuzzTotals, missed: readonly string[]): string[] {

@@ -143,8 +143,11 @@ function runCountsLine(
 /** What the runs did, and how long ago the search last paid, which tells whether more runs would. */
 function activityLines({ totals, session, lastNewBugRun }: FuzzSessionSummary): string[] {
   const { activity, runs } = totals;
-  // A run whose state machine fails alone makes no random run on a cluster.
-  const isIdle = totals.service?.alone !== undefined && totals.failed === runs && !activity?.faults;
+  // A state machine that fails alone, or that has a Raft of its own, makes no random run on a cluster.
+  const isIdle =
+    totals.service?.alone !== undefined &&
+    !activity?.faults &&
+    (totals.failed === runs || !activity?.acknowledgedWrites);
   const sentences = [
     activity && !isIdle && `${runs === 1 ? 'It' : 'They'} had ${activityText(activity)}.`,
     lastNewBugRun !== undefined &&
