@@ -138,7 +138,7 @@ for (const page of withExamples) {
       });
     } else if (
       block.language === 'console' &&
-      !['installed', 'clone', 'adapters', 'service'].includes(block.word)
+      !['installed', 'clone', 'adapters', 'service', 'application'].includes(block.word)
     ) {
       const tier = hasSweep ? long : fast;
       tier.test.each(commandsOf(block.text))(`${place}: $command`, async (typed) => {

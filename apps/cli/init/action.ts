@@ -181,7 +181,7 @@ export function resolveLanguageName(typed: string): string {
  * Warns if the kit does not work on this operating system. The project is still written, because it
  * may be meant for a container or for CI.
  */
-function warnOfUnsupportedOs({ lacks }: KitLanguage, kit: string, host: CommandHost): void {
+export function warnOfUnsupportedOs({ lacks }: KitLanguage, kit: string, host: CommandHost): void {
   const needed = lacks?.(process.platform);
   if (needed === undefined) return;
   const place = process.platform === 'win32' ? 'WSL' : 'a Linux container';

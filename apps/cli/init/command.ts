@@ -9,6 +9,9 @@ the kit goes into a subfolder there. Commands in the project's folder then build
 test the adapter that whitewater.config.json names. The exit status is 1 if a tool that
 the project needs is missing or too old.
 
+In a Go module that requires hashicorp/raft, \`init\` without a language writes a
+project that tests your raft.FSM.
+
 In place of a language, \`tutorial\` and \`skeleton\` write the TypeScript projects of
 the first two guides: a small Raft to break, and an empty one to fill in.
 
@@ -53,6 +56,14 @@ export function addInitCommand({ program, host, onStatus }: CommandContext): voi
       if (language === 'service') {
         const { initServiceCommand } = await import('./service.ts');
         onStatus(initServiceCommand(args.at(1) ?? '.', typed, host));
+        return;
+      }
+      const { moduleOnHashicorpRaft } = await import('./go-machines.ts');
+      const isPlain = language === undefined && typed.server === undefined;
+      const module = isPlain ? moduleOnHashicorpRaft(host.folder) : undefined;
+      if (module !== undefined) {
+        const { initApplicationCommand } = await import('./application.ts');
+        onStatus(initApplicationCommand(module, typed, host));
         return;
       }
       const { initFirstTestCommand, initCommand } = await import('./action.ts');

@@ -9,17 +9,20 @@ import { readKitDocPages } from './pages.ts';
 
 /**
  * Matches the names that are not copied into a project: build outputs, the kits' tests and linter
- * settings, and the code for `lab` and for the guides.
+ * settings, the code for `lab` and for the guides, and the part of Go's kit that needs hashicorp/raft.
  */
 const NAMES_NOT_COPIED =
-  /^(\.(?!cargo$).*|target|bin|build|dist|node_modules|__pycache__|tests?|course|guides|.*_test\.go|ruff\.toml|lint-requirements\.txt)$/;
+  /^(\.(?!cargo$).*|target|bin|build|dist|node_modules|__pycache__|tests?|course|guides|onraft|.*_test\.go|ruff\.toml|lint-requirements\.txt)$/;
+
+/** In a project, that package gets its library through the workspace. */
+const OWN_MODULE_FILES = /^onraft\/go\.(mod|sum)$/;
 
 /** The kit's files and documentation pages, by path, without the examples. */
 export function readPackagedKit(language: KitLanguage): Map<string, string> {
   const { folder, kitFolders, shims = [] } = language;
   const root = join(packageRoot(), 'adapters', folder);
   return new Map([
-    ...kitFolders.flatMap((one) => readFilesRecursively(root, one)),
+    ...kitFolders.flatMap((one) => readFilesRecursively(root, one, OWN_MODULE_FILES)),
     ...readKitDocPages(folder).filter(([file]) => isKitPath(language, file)),
     ...shims.map((file) => [file, readFileSync(join(root, file), 'utf8')] as const),
   ]);

@@ -19,7 +19,7 @@ import {
   newProjectCommand,
 } from '../shared/kits/installed.ts';
 import { kitManifestPath, readJsonObject, readKitManifest } from '../shared/kits/kit.ts';
-import { LANGUAGE_ALIASES, KIT_LANGUAGES } from '../shared/kits/languages.ts';
+import { APPLICATION_KIT, LANGUAGE_ALIASES, KIT_LANGUAGES } from '../shared/kits/languages.ts';
 import {
   type KitFileChanges,
   replaceKitFilesAtomically,
@@ -119,16 +119,17 @@ function tooOldKitError(kit: KitPlace, host: CommandHost): UsageError {
 }
 
 function formatKitUpdateSummary(
-  { name, root }: KitPlace,
+  { name, root, language }: KitPlace,
   { written, removed }: KitFileChanges,
   host: CommandHost,
 ): string {
   const kit = `kit for ${name} in ${folderNameForMessage(root, host)}`;
   const count = written.size + removed.length;
   if (count === 0) return `The ${kit} is already that of ${packageVersion()}.\n`;
+  const check = language === APPLICATION_KIT ? 'fuzz' : 'check-adapter';
   return (
     `Updated the ${kit} to ${packageVersion()}, which changed ${count} of its files and none of yours.\n` +
-    `Next, test your adapter with \`${commandName()} check-adapter\`. If your project file has no "build", build it first.\n`
+    `Next, test your adapter with \`${commandName()} ${check}\`. If your project file has no "build", build it first.\n`
   );
 }
 

@@ -6,7 +6,12 @@ import { commandName } from '../../../command-line/index.ts';
 import { programPathsInCommand } from '../../../system/code/named-files.ts';
 import { DEFAULT_ADAPTER_FOLDER } from '../../../system/project/project-search.ts';
 import { UsageError } from '../../../system/common/exit.ts';
-import { EXAMPLE_SERVER_FOLDER, KIT_LANGUAGES, type KitLanguage } from './languages.ts';
+import {
+  APPLICATION_KIT,
+  EXAMPLE_SERVER_FOLDER,
+  KIT_LANGUAGES,
+  type KitLanguage,
+} from './languages.ts';
 
 /** A folder that has, or may have, the kit of a language. */
 export interface KitPlace {
@@ -20,7 +25,10 @@ export interface KitPlace {
 /** Pairs each of the `roots` with each language. */
 export function kitPlacesIn(roots: readonly string[]): KitPlace[] {
   return roots.flatMap((root) =>
-    Object.entries(KIT_LANGUAGES).map(([name, language]) => ({ root, name, language })),
+    Object.entries(KIT_LANGUAGES).map(([name, language]) => {
+      const isOfApplication = name === 'go' && existsSync(join(root, 'onraft'));
+      return { root, name, language: isOfApplication ? APPLICATION_KIT : language };
+    }),
   );
 }
 

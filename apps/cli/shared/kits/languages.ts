@@ -308,6 +308,13 @@ export const KIT_LANGUAGES: Readonly<Record<string, KitLanguage>> = {
   },
 };
 
+/** Go's kit in a module that is built on hashicorp/raft. Only such a module can compile its last folder. */
+export const APPLICATION_KIT: KitLanguage = {
+  ...KIT_LANGUAGES['go'],
+  kitFolders: [...KIT_LANGUAGES['go'].kitFolders, 'onraft'],
+  lacks: (platform) => KIT_LANGUAGES['go'].server?.lacks?.(platform),
+};
+
 /**
  * Returns the language's settings for `init --server`, in which the example server's adapter is the
  * only example. Returns undefined if the kit does not support servers.
