@@ -24,6 +24,7 @@ import {
   OwnCodeFailure,
   ServiceMistake,
   whyOfMistake,
+  WORKLOAD_HEADLINE,
   type PropertyId,
   propertyOf,
   type AdapterReport,
@@ -321,7 +322,8 @@ export class Outcome implements RunOutcome {
       );
     }
     this.failure = null;
-    const isOfCall = error instanceof ServiceMistake && error.details.headline === undefined;
+    const isOfCall =
+      error instanceof ServiceMistake && error.details.headline !== WORKLOAD_HEADLINE;
     const finding = findingOfError(error);
     this.fail(finding === undefined ? 'broken' : 'violated', this.placeOfCall(isOfCall), {
       finding,

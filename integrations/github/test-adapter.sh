@@ -46,7 +46,7 @@ fi
 
 # Without an adapter and a project file, this ends the job before it could test the built-in Raft.
 status=0 suite=--suite
-if [[ -z $adapter ]] && grep -qs '"service"[[:space:]]*:' whitewater.config.json; then
+if [[ -z $adapter ]] && grep -Eqs '"(service|machine)"[[:space:]]*:' whitewater.config.json; then
   suite=
 else
   whitewater check-adapter ${adapter:+"$adapter"} || status=$?

@@ -45,7 +45,7 @@ import { checkLateSnapshot } from './program/late-snapshot.ts';
 import { type Start, startOfProgram } from './program/start.ts';
 import type { ProgramAbout } from './program/wire.ts';
 import type { Replica } from './replica.ts';
-import { type Copies, type Step } from './step.ts';
+import type { Copies, Step } from './step.ts';
 import {
   Code,
   type Deploy,
@@ -172,6 +172,7 @@ export class Service implements Copies {
 
   create(era: number): Instance {
     const instance = this.instanceOf(era);
+    if (this.mistakeAtStart !== undefined) return instance;
     const expected = 'a new, empty state machine from each call';
     if (this.made.has(instance.machine)) {
       throw new ServiceMistake(

@@ -120,6 +120,16 @@ test.each([
   expect(findingOfError(error)).toBeUndefined();
 });
 
+test.each(['no-snapshot', 'batches any-type'])(
+  '%s shows in an empty machine, and fails a test',
+  (habits) => {
+    const [written] = parseFile('a.raft', `cluster of 1\nclient 1 sends '{"Op":"pop"}'\n`).tests;
+    using machine = machineWith(habits);
+    const { failure } = runTest(written, machine.options);
+    expect(failure).toMatchObject({ finding: { rule: 'throws' }, span: { line: 2 } });
+  },
+);
+
 test('a machine that writes to a real path leaves the real file alone', () => {
   const file = join(root, 'precious');
   writeFileSync(file, 'mine');

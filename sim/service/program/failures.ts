@@ -11,7 +11,7 @@ const VERBS = {
   blocks: 'waits for ever',
   loops: 'does not return',
   allocates: 'allocates without end',
-  setup: 'cannot be used',
+  setup: 'fails',
 };
 const PLACE_LEADS: Partial<Record<WireFailure['kind'], string>> = {
   blocks: 'it waits at',
@@ -33,9 +33,9 @@ export function mistakeOfFailure(failure: WireFailure, command?: string): Servic
   const expected = `${method} returns without an error`;
   if (kind === 'setup' || OF_THE_TEST.includes(method)) {
     const at = place === undefined ? '' : `, at ${place.text}`;
-    const observed = `${method} ${failureText(failure)}`;
-    const details = { headline: 'Error in onraft.Machine', expected, observed };
-    return new ServiceMistake(`${kind === 'setup' ? message : observed}${at}`, details);
+    const observed = kind === 'setup' ? message : `${method} ${failureText(failure)}`;
+    const details = { headline: 'Error in onraft.Machine', expected: 'no error', observed };
+    return new ServiceMistake(`${observed}${at}`, details);
   }
   const isHang = kind === 'blocks' || kind === 'loops' || kind === 'allocates';
   return new ServiceMistake(`the state machine's ${method} ${failureText(failure)}`, {

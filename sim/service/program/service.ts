@@ -18,14 +18,17 @@ const ANSWERS_MAX = 32;
 /** What the program says about its machine. Errors: a `ServiceMistake` if it cannot make one. */
 export function greetProgram(pipe: ProgramPipe): ProgramAbout | undefined {
   const { about, failure } = new Slots(pipe).once([{ call: 'hello' }]);
-  if (failure !== undefined) throw mistakeOfFailure(failure);
-  return about;
+  if (failure === undefined) return about;
+  if (failure.kind !== 'crashes') throw mistakeOfFailure(failure);
+  const message = `the program has ended without an answer, as it does unless a func init calls onraft.Machine's Run: ${failure.message}`;
+  throw mistakeOfFailure({ ...failure, kind: 'setup', message });
 }
 
 export function programService(pipe: ProgramPipe, about: ProgramAbout) {
   const program = new Program(new Slots(pipe), about);
   const service: StateMachineFactory = Object.assign(() => program.machine(), { program: about });
-  const workload = { command: program.draw.bind(program), [IN_PROGRAM]: true };
+  const command = program.draw.bind(program);
+  const workload: Workload = Object.assign({ command }, { [IN_PROGRAM]: true });
   return {
     service,
     workload,
