@@ -231,7 +231,7 @@ export {
   unreachedIn,
 } from './service/tally.ts';
 export { HOST } from './state/host-settings.ts';
-export { ServiceMistake } from './service/mistake.ts';
+export { isOfLastCall, ServiceMistake } from './service/mistake.ts';
 export { greetProgram, programService } from './service/program/service.ts';
 export { type ProgramPipe, WIRE_VERSION, type WireReply } from './service/program/wire.ts';
 export { Service } from './service/service.ts';

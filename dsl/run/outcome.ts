@@ -24,7 +24,7 @@ import {
   OwnCodeFailure,
   ServiceMistake,
   whyOfMistake,
-  WORKLOAD_HEADLINE,
+  isOfLastCall,
   type PropertyId,
   propertyOf,
   type AdapterReport,
@@ -322,8 +322,7 @@ export class Outcome implements RunOutcome {
       );
     }
     this.failure = null;
-    const isOfCall =
-      error instanceof ServiceMistake && error.details.headline !== WORKLOAD_HEADLINE;
+    const isOfCall = error instanceof ServiceMistake && isOfLastCall(error);
     const finding = findingOfError(error);
     this.fail(finding === undefined ? 'broken' : 'violated', this.placeOfCall(isOfCall), {
       finding,

@@ -32,6 +32,8 @@ export interface MistakeDetails {
   readonly facts?: readonly string[];
   readonly place?: Place | undefined;
   readonly headline?: string;
+  /** A mistake with a headline of its own is about no request, unless this says so. */
+  readonly isOfRequest?: boolean;
   readonly expected: string;
   readonly observed: string;
   readonly why?: readonly string[];
@@ -48,6 +50,11 @@ export class ServiceMistake extends OwnCodeFailure {
     super(message, options);
     this.details = details;
   }
+}
+
+/** Whether a report should point at the request that the state machine got last. */
+export function isOfLastCall({ details }: ServiceMistake): boolean {
+  return details.headline === undefined || details.isOfRequest === true;
 }
 
 /** The mistake that the user's function `name` has thrown `error`. `call` has its arguments. */

@@ -34,7 +34,12 @@ export function mistakeOfFailure(failure: WireFailure, command?: string): Servic
   if (kind === 'setup' || OF_THE_TEST.includes(method)) {
     const at = place === undefined ? '' : `, at ${place.text}`;
     const observed = kind === 'setup' ? message : `${method} ${failureText(failure)}`;
-    const details = { headline: 'Error in onraft.Machine', expected: 'no error', observed };
+    const details = {
+      headline: 'Error in onraft.Machine',
+      expected: 'no error',
+      observed,
+      isOfRequest: method === 'Encode',
+    };
     return new ServiceMistake(`${observed}${at}`, details);
   }
   const isHang = kind === 'blocks' || kind === 'loops' || kind === 'allocates';

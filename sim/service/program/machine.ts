@@ -66,7 +66,12 @@ export class ProgramMachine implements StateMachine {
   read(): never {
     const message = 'a raft.FSM has no queries, so a test on it cannot read';
     const headline = 'The test cannot run';
-    throw new ServiceMistake(message, { headline, expected: '`sends`', observed: 'a read' });
+    throw new ServiceMistake(message, {
+      headline,
+      expected: '`sends`',
+      observed: 'a read',
+      isOfRequest: true,
+    });
   }
 
   snapshot(): string {
