@@ -216,3 +216,34 @@ test.each([
   const { warnings = [], failure } = run(lines, withCheckQuorum, { hasStreams: true });
   expect(failure?.finding?.rule ?? warnings.at(0)?.rule ?? 'passed').toBe(outcome);
 });
+
+test('a server that logs in every tick has the same run as a quiet one', () => {
+  const { tests } = parseFile(
+    'log.raft',
+    `cluster of 3; elect 0; ${WRITE}; tick 4; crash 0 1; tick 60\n`.replaceAll('; ', '\n'),
+  );
+  // The wrong store counts after some ticks, in the node's next output.
+  const spoiled = (output: KitOutput) =>
+    output.raft?.store?.['x'] === undefined
+      ? output
+      : { ...output, raft: { ...output.raft, store: {} } };
+  const [quiet, logging] = [false, true].map((logs) => {
+    const create = () => {
+      const answer = viewedServer()() as (
+        call: Call,
+      ) => KitOutput & { outputs?: (KitOutput & { node: number })[] };
+      return (call: Call) => {
+        if (call.call !== 'tick') return spoiled(answer(call));
+        const given = answer(logs ? { ...call, count: 1 } : call);
+        const outputs = call.nodes.flatMap((node) => {
+          const own = given.outputs?.find((one) => one.node === node);
+          return own ? spoiled(own) : logs ? { node, log: ['nothing happens'] } : [];
+        });
+        return { ...given, outputs };
+      };
+    };
+    return runTest(tests[0], { raft: new Adapter(() => connectionTo(create)) });
+  });
+  expect(outcomeOf(quiet)).toBe('store-differs');
+  expect([logging.ticks, logging.hash]).toEqual([quiet.ticks, quiet.hash]);
+});
