@@ -11,4 +11,8 @@ export const JETSTREAM: Labels = {
     found: 'fuzz',
     status: 'unreported',
   },
+  'A majority elects no leader while its best candidate waits for a catch-up': {
+    found: 'fuzz',
+    status: 'unreported',
+  },
 };
