@@ -1,0 +1,25 @@
+module whitewater/jetstream
+
+go 1.27.0
+
+require (
+	github.com/klauspost/compress v1.18.1
+	github.com/minio/highwayhash v1.0.4-0.20251030100505-070ab1a87a76
+	github.com/nats-io/nats-server/v2 v2.12.2
+	github.com/nats-io/nats.go v1.47.0
+	github.com/nats-io/nuid v1.0.1
+	whitewater v0.0.0
+)
+
+require (
+	github.com/antithesishq/antithesis-sdk-go v0.4.3-default-no-op // indirect
+	github.com/google/go-tpm v0.9.6 // indirect
+	github.com/nats-io/jwt/v2 v2.8.0 // indirect
+	github.com/nats-io/nkeys v0.4.11 // indirect
+	golang.org/x/crypto v0.43.0 // indirect
+	golang.org/x/sys v0.48.0 // indirect
+	golang.org/x/time v0.14.0 // indirect
+	google.golang.org/grpc v1.86.0 // indirect
+)
+
+replace whitewater => ../go
