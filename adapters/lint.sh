@@ -23,8 +23,8 @@ lint_go() {
   go vet -C go -trimpath ./...
   go run -C go -trimpath ./goroutines/simgo vet -trimpath ./goroutines/... ./sockets ./server ./folder ./course/...
   go vet -C hashicorp -trimpath ./...
-  # As in a user's project, these get the kit through a workspace.
-  local users=(go/onraft ../examples/go-application ../fixtures/go-machines) workspace=$PWD/../.whitewater/go.work
+  # As in a user's project, these get the kit through a workspace. Under the name go.work, Go would find it by itself.
+  local users=(go/onraft ../examples/go-application ../fixtures/go-machines) workspace=$PWD/../.whitewater/onraft.work
   mkdir -p "${workspace%/*}"
   rm -f "$workspace"
   GOWORK=$workspace go work init "$PWD/go" "${users[@]/#/$PWD/}"
