@@ -154,7 +154,8 @@ test('a written test runs on a cluster, with a snapshot for a node that was down
 test('the saved test of a bug in the order of a map fails with every seed, and passes after the fix', async () => {
   vi.stubEnv('HABITS', 'map-order');
   const found = await whitewater(queue, 'fuzz', '--jobs', '1');
-  expect(found).toMatchObject({ status: 1, text: expect.stringContaining('not deterministic') });
+  expect(found.text).toContain('not deterministic');
+  expect(found.status).toBe(1);
   const saved = readdirSync(join(queue, 'whitewater-out')).filter((name) =>
     /[^n]\.raft$/.test(name),
   );
