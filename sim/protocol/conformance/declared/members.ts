@@ -14,6 +14,7 @@ import {
 } from '../check.ts';
 import type { ConformanceHost } from '../host.ts';
 import { ensure } from '../mismatch.ts';
+import type { ConformanceNode } from '../node.ts';
 import { declarationCheck, type ObservedValue, optionChecks } from './declaration.ts';
 
 export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
@@ -59,6 +60,7 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
     watch: withCommit((cluster, leader) => {
       const members = initialVotersWithout(cluster, leader.id);
       const hasLeft = (): boolean => leader.status.role !== 'leader';
+      const asked = leader.answers.length;
       if (askForChange(cluster, leader, members) !== undefined) {
         return {
           value: 'steps-down',
@@ -66,7 +68,15 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
           allows: () => true,
         };
       }
-      if (hasLeft()) return { value: 'steps-down', because: 'the leader stepped down at once' };
+      if (hasLeft()) {
+        return {
+          value: 'steps-down',
+          because: 'the leader stepped down at once',
+          // Messages take no time here, so a leader that waits to be turned away by a peer leaves in the same tick.
+          allows: (declared) =>
+            declared === 'steps-down-later' && leftAtLaterMessage(leader, asked),
+        };
+      }
       ensure(
         hasMembers(leader, members),
         'the leader neither rejected nor applied its own removal',
@@ -198,4 +208,16 @@ function learnsOfRemovalAfter(cluster: ConformanceHost, ticks: number): boolean 
     cluster.heal();
     return cluster.runUntil(() => hasMembers(cluster.node(id), members));
   })(cluster);
+}
+
+/** Whether a leader has applied a configuration in one of its answers from `first` on, and still led after that. */
+function leftAtLaterMessage({ answers, calls }: ConformanceNode, first: number): boolean {
+  const applied = answers.findIndex(
+    ({ committed = [] }, at) =>
+      at >= first && committed.some(({ members }) => members !== undefined),
+  );
+  const left = answers.findIndex(
+    ({ status }, at) => at >= first && (status?.role ?? 'leader') !== 'leader',
+  );
+  return applied >= 0 && left > applied && calls[left] === 'step';
 }
