@@ -14,6 +14,7 @@ import { clearFaults } from '../faults/clear-faults.ts';
 import type { World } from '../world/world.ts';
 import { builtInClusterWithSameTiming } from './reference-cluster.ts';
 import type { Trial } from './exemption-trials.ts';
+import { lostFounderExemption } from './forming.ts';
 import {
   type Attempt,
   recordStallExemption,
@@ -89,7 +90,7 @@ export class Convergence {
     if (this.isExperiment) return;
     world.remark('phase', 'convergence begins');
     clearFaults(world, among);
-    const exemption = lostQuorumExemption(world);
+    const exemption = lostQuorumExemption(world) ?? lostFounderExemption(world);
     if (exemption === undefined) return;
     recordStallExemption(world, exemption.code, stallViolation(this.recovery).rule);
     this.endAsImpossible(exemption);

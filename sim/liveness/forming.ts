@@ -2,7 +2,9 @@
 // log cannot make a majority. The cluster has formed once a majority of the voters has an entry.
 
 import type { NodeId } from '../../core/index.ts';
+import { endpointNames } from '../common/endpoint.ts';
 import { hasMajority } from '../common/majority.ts';
+import type { AppliedExemption } from '../common/findings/gaps.ts';
 import type { World } from '../world/world.ts';
 
 /** Whether the cluster has yet to form. With `ids`, only the entries of those nodes count. */
@@ -14,4 +16,14 @@ export function needsAllToForm(world: World, ids?: readonly NodeId[]): boolean {
     return (core?.log.lastIndex ?? disk.coveredIndex) > 0;
   };
   return !hasMajority(configuration, (id) => ids?.includes(id) !== false && hasEntry(id));
+}
+
+/** The exemption `not-formed`, if a voter has gone for good before the cluster could form. Ask once faults have ended. */
+export function lostFounderExemption(world: World): AppliedExemption | undefined {
+  if (!needsAllToForm(world)) return undefined;
+  const { voters } = world.checker.committedConfiguration.configuration;
+  const lost = voters.filter((id) => !world.node(id).isLive);
+  if (lost.length === 0) return undefined;
+  const detail = `the cluster had not formed when it lost ${endpointNames(lost)}, and the adapter declares that it needs all voters for that`;
+  return { code: 'not-formed', detail };
 }

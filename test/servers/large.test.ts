@@ -247,3 +247,15 @@ test('a server that logs in every tick has the same run as a quiet one', () => {
   expect(outcomeOf(quiet)).toBe('store-differs');
   expect([logging.ticks, logging.hash]).toEqual([quiet.ticks, quiet.hash]);
 });
+
+test.each([
+  ['before it has formed is exempt', 'wipe 0', 'passed'],
+  ['after it has formed must still recover', 'elect 1; tick 9; wipe 0', 'no-write'],
+])('a cluster that needs all voters, and loses one %s', (_, lines, outcome) => {
+  const { tests } = parseFile('a.raft', `cluster of 3; ${lines}\n`.replaceAll('; ', '\n'));
+  const server = viewedServer({ declares: { formsWithAll: true }, bug: 'waits for all' });
+  const raft = new Adapter(() => connectionTo(server));
+  const result = runTest(tests[0], { raft, disabled: ['commit-progress'] });
+  expect(outcomeOf(result)).toBe(outcome);
+  expect(result.waived?.includes('no-write/not-formed') ?? false).toBe(outcome === 'passed');
+});
