@@ -64,12 +64,12 @@ export function fuzzSummaryLines(summary: FuzzSessionSummary, context: SummaryCo
   const { head, printed, style, width } = context;
   const { knownFindings, ruleWarnings, commonCause } = summary;
   const missed = missedSometimes(summary.totals, summary.session, head.shard !== undefined);
-  // Most gaps of random runs are usual, but this kind asks something of the user.
-  const ofDeploy = summary.gaps.filter(({ code }) => code.startsWith('deploy/'));
+  // Most gaps of random runs are usual, but these kinds ask something of the user.
+  const gaps = summary.gaps.filter(({ code }) => /^(deploy|service)\//.test(code));
   const account =
     head.verbose === true
       ? [...exemptionLines(summary), ...caveatLines(summary)]
-      : caveatLines({ gaps: ofDeploy, knownFindings, optionNotes: summary.optionNotes });
+      : caveatLines({ gaps, knownFindings, optionNotes: summary.optionNotes });
   const before = [
     ...serviceLines(summary.totals, missed, style),
     ...tooFrequentBugBlocks(knownFindings).flatMap(([title, ...rest]) => [
