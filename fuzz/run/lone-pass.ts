@@ -11,11 +11,11 @@ import {
 import {
   type EditionName,
   findingOfError,
-  foldText,
   type LoneCall,
   LoneNode,
   NEWEST_EDITION,
   oldCodeMax,
+  RollingHash,
   Service,
   type ServiceTally,
   type StateMachineFactory,
@@ -109,17 +109,23 @@ export class LonePass {
 
   /**
    * What the run's test repeats, if it is no random run on a cluster. A machine in another program has a Raft of its
-   * own, so `Host` would say nothing about it. Unless a trial has failed, its test makes no call, and has a seed that
-   * follows from all answers, so that the run's hash does too.
+   * own, so `Host` would say nothing about it. Unless a trial has failed, its test makes no call.
    */
   get trial(): LoneTrial | undefined {
-    if (this.failure !== undefined || this.subject.service.program === undefined)
-      return this.failure;
-    const hash = this.answers.reduce(
-      (sum, one) => foldText(foldText(sum, one.command), one.value),
-      0,
-    );
-    return { calls: [], seed: `${this.seed}-${hash >>> 0}`, hasSession: false };
+    return this.isWholeRun ? { calls: [], seed: this.seed, hasSession: false } : this.failure;
+  }
+
+  /** The hash of a run whose test makes no call, from all commands and answers. */
+  get hash(): string | undefined {
+    if (!this.isWholeRun) return undefined;
+    const hash = new RollingHash();
+    for (const { command, outcome, value } of this.answers)
+      for (const text of [command, outcome, value]) hash.addText(text);
+    return hash.toString();
+  }
+
+  private get isWholeRun(): boolean {
+    return this.failure === undefined && this.subject.service.program !== undefined;
   }
 
   /** Makes one more trial, or one more step to shorten the one that has failed. */

@@ -85,7 +85,9 @@ export class RandomRun {
   /** The result. Available only after the run has ended. */
   result(): TestResult {
     const result = this.run.result();
-    return this.alone ? { ...result, service: this.alone.tally(result.service) } : result;
+    const { alone } = this;
+    if (alone === undefined) return result;
+    return { ...result, hash: alone.hash ?? result.hash, service: alone.tally(result.service) };
   }
 
   /**

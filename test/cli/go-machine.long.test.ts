@@ -130,6 +130,14 @@ test.each(['no-snapshot', 'batches any-type'])(
   },
 );
 
+test('the hash of a run that passes follows from its answers', () => {
+  using machine = machineWith('');
+  const [one, again, other] = ['1', '1', '2'].map((seed) => opening(machine, seed).hash);
+  expect(one).toMatch(/^[0-9a-f]{16}$/);
+  expect(again).toBe(one);
+  expect(other).not.toBe(one);
+});
+
 test('a machine that writes to a real path leaves the real file alone', () => {
   const file = join(root, 'precious');
   writeFileSync(file, 'mine');
