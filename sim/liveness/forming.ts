@@ -24,6 +24,6 @@ export function lostFounderExemption(world: World): AppliedExemption | undefined
   const { voters } = world.checker.committedConfiguration.configuration;
   const lost = voters.filter((id) => !world.node(id).isLive);
   if (lost.length === 0) return undefined;
-  const detail = `the cluster had not formed when it lost ${endpointNames(lost)}, and the adapter declares that it needs all voters for that`;
+  const detail = `no majority has an entry without ${endpointNames(lost)}, and the adapter declares that the cluster then needs all voters`;
   return { code: 'not-formed', detail };
 }
